@@ -4,12 +4,9 @@ import { bytesText } from "../../../../i18n/placement";
 import { podMessages } from "../../../../i18n/pod";
 import { coresText } from "../../../../i18n/units";
 import type { PodContainer, PodDetail, ResourceFigures } from "../../../../../scene/pod/types";
-import { perform } from "../../../core/actions/registry";
-import { attempt } from "../../../core/actions/requests";
-import { Button, ignoreDoubleClick } from "../../../core/components/button";
-import { run } from "../../../core/session/session-transport";
 import { Card, Value } from "../../shared/kit/card";
 import { Name } from "../../shared/kit/text";
+import { FaultButton, FAULTS, isShownRunning, type ContainerProps } from "./container-faults";
 import { filePlacesOf, isOwn, OwnFiles } from "./files";
 import { actualLabel, exitLabel, hasChanged, hasProcess, reportedLabel } from "./labels";
 import { Settings } from "./settings";
@@ -58,36 +55,11 @@ function Usage({ resource, used, usedBefore, request, limit }: UsageProps): Reac
   );
 }
 
-const FAULTS = [
-  { fault: "crash", id: "crash-container", command: { type: "crash-container" } },
-  { fault: "hang", id: "hang-container", command: { type: "crash-container", hangs: true } },
-  { fault: "leak", id: "leak-memory", command: { type: "leak-memory" } },
-] as const;
-
-function injectFault(
-  pod: PodDetail,
-  container: string,
-  { fault, id, command }: (typeof FAULTS)[number],
-): void {
-  const label = podMessages().buttons[fault];
-  const send = (): void =>
-    attempt(label, run({ ...command, namespace: pod.namespace, pod: pod.name, container }));
-  perform({ id, group: "selected", label: () => label, perform: send });
-}
-
-interface ContainerProps {
-  readonly pod: PodDetail;
-  readonly container: PodContainer;
-  readonly showsActual: boolean;
-}
-
-function Foot({ pod, container, showsActual }: ContainerProps): ReactNode {
+function Foot(props: ContainerProps): ReactNode {
   const words = podMessages();
-  const { name, role, image, actual, reported, ports } = container;
-  const isRunning = showsActual ? hasProcess(container) : reported?.state === "running";
-  const isActive = { crash: false, hang: actual.kind === "hung", leak: container.isLeaking };
-  const hasButtons = useCanAct() && pod.goneAt === undefined && (isRunning || role !== "init");
-  const canInject = (fault: keyof typeof isActive): boolean => isRunning && !(showsActual && isActive[fault]);
+  const { pod, container, showsActual } = props;
+  const { role, image, ports } = container;
+  const hasButtons = useCanAct() && pod.goneAt === undefined && (isShownRunning(props) || role !== "init");
   return (
     <div className="card-foot">
       <small className="truncate" title={image}>
@@ -101,20 +73,7 @@ function Foot({ pod, container, showsActual }: ContainerProps): ReactNode {
           </b>
         ))}
       <div className="pod-buttons">
-        {hasButtons &&
-          FAULTS.map((one) => (
-            <Button
-              key={one.id}
-              data-action={one.id}
-              aria-label={`${words.buttons[one.fault]} ${name}`}
-              title={words.hints[one.fault]}
-              // Not `disabled`, which would drop the keyboard's focus.
-              aria-disabled={!canInject(one.fault)}
-              onClick={ignoreDoubleClick(() => canInject(one.fault) && injectFault(pod, name, one))}
-            >
-              {words.buttons[one.fault]}
-            </Button>
-          ))}
+        {hasButtons && FAULTS.map((fault) => <FaultButton key={fault} fault={fault} {...props} />)}
       </div>
     </div>
   );
@@ -154,7 +113,6 @@ export function ContainerCard({
       content === "all" ||
       (content === "brief" && container[resource].limit && !(isPlotted && resource === "memory")),
   );
-  const isRunning = showsActual ? hasProcess(container) : container.reported?.state === "running";
   return (
     <Card
       as="li"
@@ -203,7 +161,9 @@ export function ContainerCard({
           />
         ))}
       </div>
-      {container.figures === "assumed" && isRunning && content !== "lists" && <small>{words.assumed}</small>}
+      {container.figures === "assumed" && isShownRunning(props) && content !== "lists" && (
+        <small>{words.assumed}</small>
+      )}
       {content !== "lists" && <Foot {...props} />}
     </Card>
   );

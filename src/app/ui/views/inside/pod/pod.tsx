@@ -14,6 +14,7 @@ import "../inside.css";
 import { useOpenAnimation } from "../use-opening";
 import { Band, missingHeadline } from "./band";
 import type { Content } from "./container-card";
+import { useContainerMenu } from "./container-faults";
 import { DataDrawing, dataFormsOf } from "./data/data-drawing";
 import { Drawing } from "./drawing";
 import { filePlacesOf } from "./files";
@@ -88,6 +89,7 @@ function PodContent({ target, tools, response }: ContentProps): ReactNode {
   const plotted = viewed && showsActual && hasTimeline ? plottedContainers(viewed) : [];
   const dataForms = viewed && content === "lists" ? dataFormsOf(viewed) : undefined;
   const ref = useContainerInView(container);
+  const openMenu = useContainerMenu(viewed, showsActual);
 
   return (
     <div ref={ref} className="opened pod-inside" data-inside-pod={`${namespace}/${name}`}>
@@ -100,6 +102,7 @@ function PodContent({ target, tools, response }: ContentProps): ReactNode {
           forms={dataForms ?? formsOf(present, content, hidesTimeline)}
           subject={`${present.uid} ${showsDetails} ${showsActual}`}
           translate="no"
+          onClick={openMenu}
         >
           {viewed && dataForms && <DataDrawing pod={viewed} before={before} />}
           {viewed && !dataForms && hasDrawing && (

@@ -11,10 +11,11 @@ import type { Form } from "../../../shared/kit/forms";
 import { Frame } from "../../../shared/kit/frame";
 import { useIsOnSlide } from "../../../shared/on-slide";
 import { Band, missingHeadline } from "../band";
+import { FaultButton, useContainerMenu } from "../container-faults";
 import { Header } from "../header";
 import { headlineOf, type Headline } from "../headline";
 import { hasProcess } from "../labels";
-import { usePodBefore, type ContentProps, type PodResponse } from "../use-pod";
+import { useCanAct, usePodBefore, type ContentProps, type PodResponse } from "../use-pod";
 import { IsolationDrawing } from "./drawing";
 import "./isolation.css";
 import { rowsOf, runningOf } from "./rows";
@@ -96,9 +97,12 @@ export function IsolationContent(props: ContentProps & { readonly choice: Choice
   const hidden = [...hiddenKinds, ...choice.hidden.map((option) => option.replace(/^no-/, ""))];
   const container = pod && chosenContainer(pod, choice.container);
   const { sentence, more } = pod ? headlineFor(pod, choice, showsActual) : missingHeadline(target, response);
+  const openMenu = useContainerMenu(pod, showsActual);
+  const canCrash = useCanAct() && pod?.goneAt === undefined;
   return (
     <div className="opened pod-inside isolation" data-inside-pod={`${namespace}/${name}`}>
       <Header name={name} pod={pod} before={before} container={container?.name}>
+        {canCrash && pod && container && <FaultButton fault="crash" {...{ pod, container, showsActual }} />}
         {pod && (pod.containers.length > 1 || (pod.isolation && !container)) && (
           <ContainerChooser pod={pod} current={container?.name} choice={choice} />
         )}
@@ -108,6 +112,7 @@ export function IsolationContent(props: ContentProps & { readonly choice: Choice
         <Frame
           className="isolation-picture"
           forms={FORMS}
+          onClick={openMenu}
           subject={`${pod.uid} ${container.name} ${hidden.join()}`}
         >
           <IsolationDrawing pod={pod} container={container} before={before} hidden={hidden} />
