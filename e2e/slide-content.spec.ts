@@ -114,3 +114,63 @@ test("PowerPoint has a text slide and the code panel as text", SOAK, async ({ pa
   expect(xmlOf(5)).toContain("<a:t>$ kubectl get deployments</a:t>");
   expect(xmlOf(5)).toMatch(/<a:highlight>(?:(?!<a:t>).)*<a:t>4\/4</s);
 });
+
+const CONTAINER_DECK = `---
+kind: deck
+cluster: { masters: 1, workers: 1, workload: none, traffic: 0 }
+---
+
+## Flow
+
+~~~flow
+> web: storefront
+db: database
+~~~
+
+## A container
+
+show: isolation pod web
+
+~~~setup
+$ kubectl run web --image=kubarium/shop:1.0
+wait until pod web.believed is yes
+~~~
+
+~~~steps
+- start
+  The diagram.
+- same show=terminal
+  The command.
+  $ kubectl get pods
+~~~
+`;
+
+test("a click on a container crashes it, and the toolbar covers no label", async ({ page }) => {
+  await presentDeck(page, CONTAINER_DECK);
+  await page.keyboard.press("PageDown");
+  await page.locator("[data-isolation=files] [data-side=container]").click();
+  const toolbar = await page.locator(".pod-buttons").boundingBox();
+  const label = await page.getByText("the rest of the node").boundingBox();
+  expect(toolbar!.y + toolbar!.height).toBeLessThanOrEqual(label!.y + 2);
+  await page.getByRole("menuitem", { name: "Crash" }).click();
+  await expect(page.locator(".transport .undo")).toContainText(/crash/i);
+});
+
+test("PowerPoint has a flow diagram as shapes, and a handout the last diagram", SOAK, async ({ page }) => {
+  await presentDeck(page, CONTAINER_DECK);
+  const exported = async (format: "pptx" | "handout"): Promise<Uint8Array> =>
+    Uint8Array.from(
+      await page.evaluate(
+        async (options) => {
+          const file = await window.kubarium.export(options);
+          return [...new Uint8Array(await file.arrayBuffer())];
+        },
+        { source: "deck", format } as const,
+      ),
+    );
+  const flow = strFromU8(unzipSync(await exported("pptx"))["ppt/slides/slide1.xml"]!);
+  expect(flow).toMatch(/roundRect.*>web<.*>storefront<.*"triangle".*roundRect.*"dash".*>db<.*>database</s);
+  expect(strFromU8(await exported("handout"))).toMatch(
+    /<img[^>]* alt="[^"]*The diagram\..*kubectl get pods/s,
+  );
+});

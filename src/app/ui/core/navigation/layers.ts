@@ -39,6 +39,8 @@ export interface PromptOptions {
   /** The offset at which a text's selection starts. By default, the whole value is selected. */
   readonly selectsFrom?: number;
   readonly choices?: readonly PromptChoice[];
+  /** The question is not about the cluster, so it stays open when that is replaced. */
+  readonly outlastsSession?: true;
 }
 
 /** A file that arrived with a deck, and is read only if the deck names it. */
@@ -273,7 +275,7 @@ export const LAYER_RULES: Readonly<Record<LayerName, LayerRule>> = {
   homework: { level: "dialog" },
   "one-file": { level: "dialog" },
   share: { level: "dialog" },
-  export: { level: "dialog", perSession: true },
+  export: { level: "dialog" },
   embed: { level: "dialog", perSession: true },
   connect: { level: "dialog" },
   "new-cluster": { level: "dialog", excludes: ["connect"] },

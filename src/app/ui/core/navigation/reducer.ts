@@ -155,7 +155,9 @@ function transition(state: NavigationState, action: NavigationAction): Navigatio
       return {
         diagram: { ...DEFAULT_VIEW, view: state.diagram.view, depth: state.diagram.depth },
         selected: null,
-        layers: state.layers.filter(({ name }) => !LAYER_RULES[name].perSession),
+        layers: state.layers.filter(
+          (layer) => !LAYER_RULES[layer.name].perSession || "outlastsSession" in layer,
+        ),
       };
     case "user-action":
       // The tour of a request keeps its stop while the user fixes the cause of a failure.

@@ -8,6 +8,7 @@ import { hostedPage, hostedPageEntered, needsHostedPage } from "../../core/setti
 import { useMermaid } from "../../views/shared/mermaid-export";
 import { closeLayer, isLayerOpen, useViewName } from "../../core/navigation/navigation";
 import { isDiagram, type LayerOf } from "../../core/navigation/layers";
+import { useCluster } from "../../core/scene/cluster-store";
 import { useUi, type Theme } from "../../core/settings/ui-store";
 import { CurrentViewExport } from "./current-view";
 import { DEFAULT_CONTENTS, type HandoutContents } from "./handout-sections";
@@ -96,6 +97,8 @@ export function ExportDialog(layer: LayerOf<"export">): ReactNode {
   const format = formats.includes(chosenFormat) ? chosenFormat : formats[0];
   const [theme, setTheme] = useState(useUi((state) => state.theme));
   const [contents, setContents] = useState(DEFAULT_CONTENTS);
+  // Only a deck's pictures do not come from the cluster on the stage.
+  const session = useCluster((state) => (source === "deck" ? 0 : state.session));
   const isDeckHandout = source === "deck" && format === "handout";
   const deckHint = contents.answers ? words.deckHandoutHint : words.openQuestionsHint;
   return (
@@ -132,10 +135,10 @@ export function ExportDialog(layer: LayerOf<"export">): ReactNode {
         </p>
       </div>
       {source === "view" || format === "picture" || format === "mermaid" ? (
-        <CurrentViewExport key={format} isMermaid={format === "mermaid"} />
+        <CurrentViewExport key={`${format} ${session}`} isMermaid={format === "mermaid"} />
       ) : (
         <Steps
-          key={`${source} ${isDeckHandout}`}
+          key={`${source} ${isDeckHandout} ${session}`}
           source={source}
           format={format}
           contents={contents}

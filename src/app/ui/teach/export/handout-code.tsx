@@ -10,8 +10,9 @@ export const CODE_STYLE = `
 .code > * { display: block }
 .code mark { background: #eee; color: inherit; font-weight: 600 }
 .code > * > mark { outline: 1px solid }
+.code > :has(> mark) { line-height: 1.9 }
 .steps.wide { columns: auto }
-section.long, .long .steps li { break-inside: auto }`;
+section.long, .long .steps li, .long .code { break-inside: auto }`;
 
 /** A section with more lines of code may not fit on one page. */
 const MAX_UNBROKEN_LINES = 45;

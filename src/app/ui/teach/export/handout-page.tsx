@@ -58,7 +58,7 @@ th, td { text-align: left; vertical-align: top; overflow-wrap: break-word }
 time { font-style: italic }
 .steps, .prose { columns: 2 22em; column-gap: 2em }
 .steps > *, .prose > *, .body > * { margin-bottom: .45em }
-.steps li, .question { break-inside: avoid }
+.steps li, .question, pre, tr { break-inside: avoid }
 .question { display: flow-root; padding: .3em .6em; border: 1px solid #999; border-radius: 4px }
 .question ul { padding: 0; list-style: none }
 .body { margin-top: .3em; font-size: 1.25em }
@@ -228,7 +228,7 @@ function Section(props: SectionProps & Hosting): ReactNode {
       </h2>
       {picture !== undefined && (
         <figure>
-          <img src={picture} alt={words.altText(shown?.sentence ?? title)} />
+          <img src={picture} alt={words.altText(props.pictured || (shown?.sentence ?? title))} />
         </figure>
       )}
       {body && (

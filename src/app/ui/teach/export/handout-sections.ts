@@ -58,7 +58,7 @@ function withoutRepeats(
 
 /** Beside an open question, omits all that the class has not seen yet, since any of it may contain the answer. */
 export function sectionOf(
-  { index, title, body, texts, question, prose, ...steps }: HandoutText,
+  { index, title, body, texts, question, prose, pictured, ...steps }: HandoutText,
   { choices, notes }: Pick<Slide, "choices" | "notes">,
   withNotes: boolean,
 ): HandoutSection {
@@ -69,7 +69,7 @@ export function sectionOf(
   // A question keeps the code of the step before it, which is already printed.
   const asked = codes[steps.captions.length];
   const questionCode = textOf(asked) === textOf(captions.at(-1)?.code) ? undefined : asked;
-  const seen = { index, title, body, texts, captions, questionCode };
+  const seen = { index, title, body, texts, captions, questionCode, pictured };
   if (question && choices) return { ...seen, question: { ...question, right: null }, outcome: [], notes: "" };
   const outcome = withoutRepeats(withCode(steps.outcome, steps.captions.length + 1), title, captions.at(-1));
   return { ...seen, question, outcome, prose, notes: withNotes ? notes : "" };

@@ -71,7 +71,8 @@ async function deckPage(
   for (const slide of chosen) {
     if (!slide.handout) continue;
     const box = { ...slide.layout.view, x: MARGIN, width: FRAME.width - 2 * MARGIN };
-    const picture = slide.handout.body ? undefined : await pictureOfView(slide, box);
+    const { body, pictured } = slide.handout;
+    const picture = body || pictured === null ? undefined : await pictureOfView(slide, box);
     sections.push({ ...sectionOf(slide.handout, slide, withNotes), picture, images });
   }
   const remarks = failures.map(({ index }) =>

@@ -3,7 +3,17 @@ import type PptxGenJS from "pptxgenjs";
 import { NOT_XML } from "../../core/persistence/screenshot";
 import { publicPage } from "../../core/settings/hosted-page";
 import type { Placement } from "./pptx-package";
-import type { Block, Box, Paragraph, TableBlock, TableCell, TextBlock, TextBox, TextRun } from "./types";
+import type {
+  Block,
+  Box,
+  Panel,
+  Paragraph,
+  TableBlock,
+  TableCell,
+  TextBlock,
+  TextBox,
+  TextRun,
+} from "./types";
 
 /** Exists everywhere, and is as wide as the page's monospace typeface. */
 const CODE_FONT = "Courier New";
@@ -108,13 +118,29 @@ function addTable(slide: PptxGenJS.Slide, { box, rows, rule }: TableBlock): void
 
 export function addBlock(slide: PptxGenJS.Slide, block: Block): void {
   if (block.kind === "table") return addTable(slide, block);
-  const { fill, padding = { x: 0, y: 0 } } = block.panel ?? {};
+  if (block.kind === "arrow") {
+    const { box, color } = block;
+    return void slide.addShape("triangle", {
+      ...inInches(box),
+      flipV: true,
+      ...(color && { fill: { color } }),
+    });
+  }
+  const { fill, border, padding }: Panel = block.panel ?? { fill: undefined, padding: { x: 0, y: 0 } };
   const [x, y] = [inPoints(padding.x), inPoints(padding.y)];
   slide.addText(textOfBlock(block), {
     ...inInches(block.box),
     // The library reads these as left, right, bottom and top.
-    margin: [x, x, 0, y],
+    margin: [x, inPoints(padding.right ?? padding.x), 0, y],
     valign: "top",
-    ...(fill && { shape: "roundRect", rectRadius: 0.12, fill: { color: fill } }),
+    ...((fill ?? border) && { shape: "roundRect", rectRadius: 0.12 }),
+    ...(fill && { fill: { color: fill } }),
+    ...(border?.color && {
+      line: {
+        color: border.color,
+        width: inPoints(border.width),
+        dashType: border.isDashed ? "dash" : "solid",
+      },
+    }),
   });
 }

@@ -26,7 +26,7 @@ export interface RecordedBeat {
 /** A moment to open, and the steps to capture in it. */
 export interface CaptureJob {
   readonly moment: Moment;
-  /** `handout` is like `moment`, with pictures of only the open question and the last step. */
+  /** `handout` is like `moment`, with only the last diagram, and that before an open question. */
   readonly steps: "moment" | "handout" | "track" | readonly RecordedBeat[];
   /** The moment's position in its deck. */
   readonly position?: { readonly index: number; readonly count: number };
@@ -88,8 +88,22 @@ export interface TextBlock {
   readonly kind: "text";
   readonly box: Box;
   readonly paragraphs: readonly Paragraph[];
-  /** Only a block of code has these. */
-  readonly panel?: { readonly fill: Color; readonly padding: Readonly<Record<"x" | "y", number>> };
+  /** Only a block of code, and the texts of a flow diagram, have one. */
+  readonly panel?: Panel;
+}
+
+export interface Panel {
+  readonly fill: Color;
+  /** `right` defaults to `x`. */
+  readonly padding: Readonly<Record<"x" | "y", number>> & { readonly right?: number };
+  readonly border?: { readonly color: Color; readonly width: number; readonly isDashed: boolean };
+}
+
+/** Points down, from one box of a flow diagram to the next. */
+export interface ArrowBlock {
+  readonly kind: "arrow";
+  readonly box: Box;
+  readonly color: Color;
 }
 
 export interface TableCell extends TextBox {
@@ -104,7 +118,7 @@ export interface TableBlock {
   readonly rule: Color;
 }
 
-export type Block = TextBlock | TableBlock;
+export type Block = TextBlock | TableBlock | ArrowBlock;
 
 export interface PlacedImage {
   readonly box: Box;
@@ -155,6 +169,8 @@ export interface HandoutText extends Pick<Moment, "title" | "question" | "body" 
   readonly captions: readonly StepCaption[];
   /** Those after the question, as far as the picture. */
   readonly outcome: readonly StepCaption[];
+  /** The caption of the step in the picture; null if the slide has no diagram, but only commands. */
+  readonly pictured?: string | null | undefined;
   /** The code beside the open question. */
   readonly questionCode?: readonly PrintedLine[] | undefined;
 }

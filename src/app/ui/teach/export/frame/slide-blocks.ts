@@ -1,4 +1,4 @@
-/** Reads a text slide's body as paragraphs, lists, tables and code. */
+/** Reads a text slide's body as paragraphs, lists, tables, code and flow diagrams. */
 import type { Block, Box, Paragraph, TableBlock, TableCell, TextBlock, TextRun } from "../types";
 import { readCodePages } from "./code-blocks";
 import { boxOf, hexOf, runsOf, styleOf, textBoxOf } from "./text-runs";
@@ -44,7 +44,7 @@ function paragraphsOf(
   };
   for (const node of nodes) {
     if (!(node instanceof Element)) runs.push({ ...styleOf(parent), text: node.textContent ?? "" });
-    else if (node.matches("img, [data-slide-figure]")) {
+    else if (node.matches("img, [data-slide-figure], [data-flow]")) {
       // An empty line leaves room for the picture.
       endLine();
       paragraphs.push({ ...codeLine("", parent), lineHeight: boxOf(node).height });
@@ -82,6 +82,36 @@ function tableBlock(table: HTMLTableElement): TableBlock {
   return { kind: "table", box: boxOf(table), rows, rule };
 }
 
+/** A stage's name is the text of its box, and its detail lies on that. */
+function stageBlocks(item: Element): readonly Block[] {
+  const stage = item.lastElementChild;
+  const [name, detail] = stage?.children ?? [];
+  if (!stage || !name) return [];
+  const [outer, inner, arrow] = [boxOf(stage), boxOf(name), stage.previousElementSibling];
+  const { backgroundColor, borderTopColor, borderTopStyle } = getComputedStyle(stage);
+  const [x, y] = [inner.x - outer.x, inner.y - outer.y];
+  const panel = {
+    fill: hexOf(backgroundColor),
+    padding: { x, y, right: outer.width - inner.width - x },
+    border: {
+      color: hexOf(borderTopColor),
+      width: lengthOf(stage, "border-top-width"),
+      isDashed: borderTopStyle === "dashed",
+    },
+  };
+  const blocks: Block[] = [{ kind: "text", box: outer, paragraphs: paragraphsOf(name), panel }];
+  const plain = { fill: undefined, padding: { x: 0, y: 0 } };
+  if (detail)
+    blocks.push({ kind: "text", box: boxOf(detail), paragraphs: paragraphsOf(detail), panel: plain });
+  if (arrow)
+    blocks.unshift({
+      kind: "arrow",
+      box: boxOf(arrow),
+      color: hexOf(getComputedStyle(arrow).borderTopColor),
+    });
+  return blocks;
+}
+
 function textBlock(prose: Element, nodes: readonly Node[]): readonly TextBlock[] {
   const [first, ...others] = paragraphsOf(prose, nodes);
   const [start, end] = [nodes[0], nodes.at(-1)];
@@ -104,9 +134,10 @@ export function readBody(prose: Element): readonly Block[] {
       blocks.push(...textBlock(prose, text.splice(0)), codeBlock(node, codeLines(node)));
     else if (node instanceof Element && node.matches("[data-code-block]"))
       blocks.push(...textBlock(prose, text.splice(0)), ...(readCodePages(node)[0] ?? []));
-    else if (node instanceof Element && node.matches("[data-slide-figure]"))
+    else if (node instanceof Element && node.matches("[data-slide-figure], [data-flow]"))
       blocks.push(...textBlock(prose, text.splice(0)));
     else text.push(node);
   }
-  return [...blocks, ...textBlock(prose, text)];
+  const stages = [...prose.querySelectorAll("[data-flow] > li:not([data-unrevealed] *)")];
+  return [...blocks, ...textBlock(prose, text), ...stages.flatMap((item) => stageBlocks(item))];
 }

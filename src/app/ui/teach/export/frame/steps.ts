@@ -3,7 +3,6 @@ import type { CaptionText } from "../../../../i18n/captions";
 import { instantShown, useCluster } from "../../../core/scene/cluster-store";
 import { onRecordedFrames, showPresent } from "../../../core/scene/displayed-scene";
 import { fromSnapshot } from "../../../core/scene/indexed-scene";
-import type { Moment } from "../../../core/session/moment";
 import { showMomentView } from "../../../core/session/moment-view";
 import { showMomentStep, slideOf, stepsOfMoment, type SlideStep } from "../../../core/slides/moment-steps";
 import { slideShown, useSlide, type Slide } from "../../../core/session/slide";
@@ -115,15 +114,30 @@ async function* momentSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
 const needsView = ({ text, beat, view }: SlideStep): boolean =>
   !text && (!beat || view.inside !== null || view.tour !== null || view.diagram.view === "sequence");
 
-/** A handout has the code as text, so its picture gets the whole width. A terminal step has no other picture. */
-async function finishSlide(moment: Moment): Promise<void> {
+/**
+ * Shows the last diagram up to a step. A handout has the code as text, so the diagram gets the whole width.
+ * @returns that step's caption; null if all steps show only a terminal
+ */
+async function showLastDiagram(
+  { moment, position = NO_POSITION }: CaptureJob,
+  steps: readonly SlideStep[],
+  last: number,
+): Promise<string | null> {
+  const index = steps.findLastIndex((_, at) => {
+    const { code } = slideOf(moment, steps, at, position);
+    return at <= last && !(code?.kind === "command" && code.isTerminal);
+  });
+  const step = steps[index];
+  if (!step) return null;
+  // The picture must not reopen a question that is answered by now.
+  const shown = steps.with(index, { ...step, question: steps[last]?.question ?? null });
+  if (index !== last) showMomentStep(moment, shown, index, position);
   const { slide } = useSlide.getState();
-  if (!slide) return;
   // The text steps that a handout skips are not missing.
   const { problems } = slideOf(moment, stepsOfMoment(moment), 0, NO_POSITION);
-  const isTerminal = slide.code?.kind === "command" && slide.code.isTerminal;
-  slideShown({ ...slide, code: isTerminal ? slide.code : undefined, problems });
-  if (slide.code) await settle();
+  if (slide) slideShown({ ...slide, code: undefined, problems });
+  if (slide?.code || index !== last) await settle();
+  return step.caption.sentence;
 }
 
 /** A handout's picture is that of the last step that has one. It must not end on an open question. */
@@ -151,7 +165,7 @@ async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
   const outcome: StepCaption[] = [];
   let questionCode: StepCaption["code"];
   /** @param seen the steps that a class has seen by then */
-  const rendered = (seen = all): RenderedStep => ({
+  const rendered = (pictured: string | null, seen = all): RenderedStep => ({
     count: question ? 2 : 1,
     handout: {
       title,
@@ -163,6 +177,7 @@ async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
       captions,
       outcome: [...outcome],
       questionCode,
+      pictured,
     },
   });
   const add = (list: StepCaption[], caption: CaptionText, elapsed = 0, code?: StepCaption["code"]): void =>
@@ -178,8 +193,7 @@ async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
     const code = source && readCodeLines();
     if (isAsked) {
       questionCode = code;
-      await finishSlide(moment);
-      yield rendered(all.slice(0, all.indexOf(step) + 1));
+      yield rendered(await showLastDiagram(job, steps, index), all.slice(0, all.indexOf(step) + 1));
     } else if (step.text || !body)
       add(step.question ? outcome : captions, needsView(step) ? readCaption() : step.caption, elapsed, code);
   }
@@ -191,8 +205,7 @@ async function* handoutSteps(job: CaptureJob): AsyncGenerator<RenderedStep> {
     if (rest.length > 0) viewTrack()?.show(first + rest.length - 1);
     await settle();
   }
-  await finishSlide(moment);
-  yield rendered();
+  yield rendered(await showLastDiagram(job, steps, steps.length - 1));
 }
 
 /** The moment's session must be open. */
