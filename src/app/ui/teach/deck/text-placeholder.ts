@@ -49,7 +49,9 @@ export async function needsPlaceholder(slide: DeckSlide, step: number): Promise<
 /** It has all of the slide's steps, for their dots. An action on it waits for the slide's own cluster. */
 export async function openPlaceholder(slide: DeckSlide, activity: Activity): Promise<DeckMoment> {
   const { id, origin, thumbnail, images, presented } = slide;
-  const steps = presented.steps.map((step) => ({ ...step, at: { kind: "same" } as const, picture: {} }));
+  // On the empty cluster, a command's output would lack its marks.
+  const blank = { at: { kind: "same" }, picture: {}, marks: undefined } as const;
+  const steps = presented.steps.map((step) => ({ ...step, ...blank }));
   const placeholder = {
     ...writtenMoment({ ...presented, steps, picture: {} }, blankHistory(0)),
     id,
