@@ -48,3 +48,9 @@ export async function openLabFolder({ key, lab }: LoadedLab): Promise<Folder> {
 export const isSameFiles = (a: readonly ManifestFile[], b: readonly ManifestFile[]): boolean =>
   a.length === b.length &&
   a.every(({ name, text }) => b.some((one) => one.name === name && one.text === text));
+
+/** Empty files are no work. A folder without starter files begins with one. */
+export const hasOwnWork = (files: readonly ManifestFile[], starters: readonly ManifestFile[]): boolean =>
+  files.some(
+    ({ name, text }) => text.trim() !== "" && !starters.some((one) => one.name === name && one.text === text),
+  );

@@ -8,7 +8,7 @@ import type { Lab, Task } from "../../../lessons/format/lab";
 import { UNITS, type Unit } from "../../../lessons/units/units";
 import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
-import { isSameFiles } from "../../core/labs/lab-folder";
+import { hasOwnWork } from "../../core/labs/lab-folder";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import { useIsOpen } from "../../core/navigation/navigation";
 import { useCluster } from "../../core/scene/cluster-store";
@@ -62,7 +62,7 @@ export function nextTaskOf(
 export function NextStep({ loaded, files }: Props): ReactNode {
   const { key, lab } = loaded;
   const words = labMessages();
-  const [hadWork] = useState(() => files.length > 0 && !isSameFiles(files, lab.starterFiles));
+  const [hadWork] = useState(() => hasOwnWork(files, lab.starterFiles));
   const isUntouched = useCluster(({ clock }) => clock.marks.every(({ setup }) => setup));
   const isFresh = !useIsOpen("test-run") && hadWork && isUntouched;
   const isFinished = useLabTests((tests) => nextTaskOf(lab, tests, files, undefined) === undefined);
