@@ -13,9 +13,11 @@ import type {
   TaskResult,
   TestRun,
 } from "../labs/results";
+import type { Comparison, Value } from "../lessons/format/condition";
 import type { Lab, LabTest, TestStep } from "../lessons/format/lab";
 import type { Subject } from "../lessons/format/properties";
-import { withNames, type Names } from "../lessons/judge/check-evaluator";
+import { isUnset, withNames, type Names } from "../lessons/judge/check-evaluator";
+import type { PropertyValue } from "../lessons/judge/read-property";
 import type { Grant } from "../lessons/judge/rights";
 import type { MoveFailure } from "../lessons/judge/run-moves";
 import { labResults as english, type LabResultMessages } from "./en/lab-results";
@@ -53,9 +55,33 @@ export interface FailureText {
   readonly cause: string;
 }
 
+const errorText = (error: string | undefined): string | undefined =>
+  error === undefined ? undefined : messages().commandFailed(startOfOutput(error));
+
+/** A sentence on a value. `wanted` is the condition's comparison, with the value of its right side. */
+function valueText(
+  value: Value,
+  names: Names,
+  observed: PropertyValue,
+  wanted?: readonly [Comparison, PropertyValue],
+): string {
+  const words = messages();
+  if (value.kind === "line") return words.printed(startOfOutput(String(observed ?? "")));
+  const [name, property] = value.kind === "read" ? [withNames(value.name, names), value.property] : ["", ""];
+  const state = own(words.propertyStates, property);
+  if (state && typeof observed === "boolean") return state(name, observed);
+  const reading = own(words.workloadReadings, property);
+  if (reading && (observed !== undefined || property === "memoryLimit" || property === "updatedPod"))
+    return reading(name, observed);
+  const subject = (name !== "request" && own(words.propertyNames, property)?.(name)) || words.theValue;
+  if (observed === undefined || isUnset(observed, value)) return words.noValue(subject);
+  return words.value(subject, typeof observed === "string" ? quoted(observed) : observed, wanted);
+}
+
 export function moveText(failure: MoveFailure): string {
   const words = moveMessages();
-  if (failure.kind === "vain") return words.timedOut(failure.condition.text);
+  if (failure.kind === "vain")
+    return joined([words.timedOut(failure.condition.text), errorText(failure.error)]);
   if (failure.kind === "nameless") return words.noValue(failure.name);
   const reason = failure.noPod ? words.noPod(failure.noPod) : quotedOutput(failure.said);
   return sentence(words.failed(quoted(failure.move.split("\n", 1)[0] ?? ""), reason));
@@ -66,9 +92,13 @@ function failedMoveText(
   { failure, step: index, names = {} }: Extract<Failure, { kind: "move" }>,
   test: LabTest | undefined,
 ): string {
+  if (failure.kind === "vain") {
+    const observed = errorText(failure.error) ?? valueText(failure.condition.left, names, failure.now);
+    return joined([messages().gaveUp, observed]);
+  }
   const step = test?.steps[index];
   const value = step?.kind === "move" && step.move.kind === "let" ? step.move.value : undefined;
-  if (value?.kind !== "read") return moveText(failure);
+  if (value?.kind !== "read" || failure.kind === "failed") return moveText(failure);
   const name = withNames(value.name, names);
   const [subject] = value.subjects;
   if (name !== "request" && subject === "workload" && ["pod", "address"].includes(value.property))
@@ -76,7 +106,7 @@ function failedMoveText(
   // Each Service that exists has an address, if only an empty one.
   if (subject === "service" && value.property === "address")
     return missingText([subject], { name, near: "" });
-  return messages().noValue(`${name}.${value.property}`);
+  return valueText(value, names, undefined);
 }
 
 function setupText({ setupLines }: Lab, failure: MoveFailure | SetupViolation): string {
@@ -154,6 +184,9 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
   if (failure.isOverdue) return words.overdue(exactSpanText(elapsed ?? 0));
   const property = left.kind === "read" ? `${withNames(left.name, failure.names)}.${left.property}` : "";
   const describe = (): string => {
+    const error = errorText(failure.error);
+    if (error !== undefined) return error;
+    if (comparison === "fails with") return words.succeeded;
     if (cause.missing && left.kind === "read") return sentence(missingText(left.subjects, cause.missing));
     if (property === "request.body" && cause.trace?.ok)
       return joined([requestText(cause.trace), words.body(quoted(String(observed ?? "")))]);
@@ -161,6 +194,8 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
     if (left.kind === "read" && left.property === "newReady" && observed === 0)
       return words.noNewPod(withNames(left.name, failure.names));
     if (property.startsWith("request.") && cause.trace) return requestText(cause.trace, cause.isUnblocked);
+    if (left.kind === "read" && left.name === "request" && left.subjects.includes("request") && !observed)
+      return words.noRequest;
     if (property === "users.failed") return words.failedRequests(Number(observed));
     if (property === "users.ok") return words.served(typeof observed === "number" ? observed : undefined);
     if (cause.surplus) return surplusText(cause.surplus, cause.meant);
@@ -168,11 +203,9 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
     if (property.endsWith(".copiedTo") && observed) return words.copiedTo(quoted(String(observed)));
     if (property.endsWith(".length"))
       return observed === undefined ? words.notText : words.characters(Number(observed));
-    if (left.kind === "line") return words.printed(startOfOutput(String(observed ?? "")));
-    const reading = left.kind === "read" && own(words.workloadReadings, left.property);
-    if (reading) return reading(withNames(left.name, failure.names), observed);
-    if (property && observed === undefined && expected === undefined) return words.noValue(property);
-    return words.value(property, observed, comparison, expected);
+    const lacksOther = expected === undefined || (expected === "" && !step.condition.text.endsWith('""'));
+    const text = valueText(left, failure.names, observed, lacksOther ? undefined : [comparison, expected]);
+    return lacksOther ? joined([text, words.noOtherValue]) : text;
   };
   const isTimed = when.kind !== "now" && elapsed !== undefined && elapsed > 0;
   return isTimed ? words.after(exactSpanText(elapsed), describe()) : describe();

@@ -2,8 +2,16 @@
 import type { Scene } from "../../scene/model/scene";
 import type { Condition } from "../lessons/format/condition";
 import type { Restriction } from "../lessons/format/restriction";
-import { holds, valueOf, type CheckContext, type Names } from "../lessons/judge/check-evaluator";
-import { SECOND } from "../lessons/judge/run-moves";
+import {
+  commandErrorOf,
+  holds,
+  observedValue,
+  valueOf,
+  withNames,
+  type CheckContext,
+  type Names,
+} from "../lessons/judge/check-evaluator";
+import { SECOND, type LineResult } from "../lessons/judge/run-moves";
 import { causeOf, causeOfMove, readsSubject } from "./cause";
 import { breachOf } from "./restrictions/check-restriction";
 import type { Failure } from "./results";
@@ -143,7 +151,7 @@ export class Expectations {
   }
 
   #check(expectation: Expectation, isOverdue = false): boolean {
-    const outputs = new Map<string, string>();
+    const outputs = new Map<string, LineResult>();
     const context = {
       ...this.#contextOf(expectation),
       // The message must quote the output that failed.
@@ -162,13 +170,20 @@ export class Expectations {
   conclude(): Conclusion | undefined {
     if (this.#violation === undefined) return this.#concluded;
     const { step, condition, names, context, instant, elapsed, isOverdue } = this.#violation;
-    const value = valueOf(condition.left, context);
+    const { left } = condition;
+    const compared = observedValue(condition, context);
+    // A warning on standard error may explain a wrong output.
+    const value =
+      left.kind === "line" && compared
+        ? context.outputOf(withNames(left.line, names))?.printed.trim()
+        : compared;
+    const error = commandErrorOf([condition.left, condition.right], context)?.slice(0, MAX_OBSERVED_CHARS);
     const observed = typeof value === "string" ? value.slice(0, MAX_OBSERVED_CHARS) : value;
     const expected = valueOf(condition.right, context, condition.left);
     const scope = this.#scope;
     const cause = causeOf(condition, context, this.#session, scope.problemsOf(context.scene), scope.isNamed);
     return {
-      failure: { kind: "expectation", step, names, observed, expected, elapsed, isOverdue, cause },
+      failure: { kind: "expectation", step, names, observed, expected, error, elapsed, isOverdue, cause },
       instant,
     };
   }

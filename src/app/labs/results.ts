@@ -187,6 +187,8 @@ export type Failure =
       readonly names: Names;
       readonly observed: PropertyValue;
       readonly expected: PropertyValue;
+      /** The output of the condition's command, if that has failed. */
+      readonly error?: string | undefined;
       /** Virtual µs since the latest action began; undefined before the first. */
       readonly elapsed: number | undefined;
       /** The condition holds, but only after its deadline. */

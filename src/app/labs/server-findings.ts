@@ -3,6 +3,7 @@ import { objectKey } from "../../kubernetes/api/objects/meta";
 import type { ApiObject, Pod } from "../../kubernetes/api/types";
 import { shellLine } from "../../shared/text/shell-word";
 import type { CheckContext } from "../lessons/judge/check-evaluator";
+import { successfulOutput } from "../lessons/judge/command-result";
 import { RELEASE_ANNOTATION } from "./submission/manifest";
 import type { TestCluster } from "./test-cluster";
 import type { Diagnosis } from "../../cluster/diagnosis/diagnosis";
@@ -13,7 +14,8 @@ import { configMapMount, lostData, type Mount } from "../../cluster/diagnosis/mo
 /** A new file system has the directory `lost+found`. */
 function isEmpty({ outputOf }: TestCluster, { metadata }: Pod, { container, path }: Mount): boolean {
   const exec = ["kubectl", "exec", metadata.name, "-n", metadata.namespace, "-c", container];
-  return ["", "lost+found"].includes(outputOf(shellLine([...exec, "--", "ls", "-A", path])).trim());
+  const files = successfulOutput(shellLine([...exec, "--", "ls", "-A", path]), outputOf);
+  return files === "" || files === "lost+found";
 }
 
 /** A test that names a release does not thereby mean its ConfigMap. */

@@ -38,7 +38,7 @@ export class TestCluster implements MoveSession {
   readonly #scenes: SceneCache;
   /** The command during which each traced request has ended, if it was the command's last. */
   readonly #senders = new WeakMap<RequestTrace, Readonly<{ line: string; options: LineOptions }>>();
-  readonly #outputs = new Map<string, { readonly text: string; readonly at: number }>();
+  readonly #outputs = new Map<string, { readonly result: LineResult; readonly at: number }>();
   #nextPoll = 0;
 
   /** @param cluster a booted one */
@@ -138,9 +138,14 @@ export class TestCluster implements MoveSession {
   #runLine(line: string, options: LineOptions, timeout: number): LineResult {
     const { cluster } = this;
     const id = `test-${this.history().length}`;
-    const result: { code?: number; printed: string } = { printed: "" };
+    const session = this.#freeTerminal();
+    const result: { code?: number; printed: string; stdout: string } = { printed: "", stdout: "" };
     cluster.machines.terminals.listen(id, {
-      output: (_, text) => void (result.printed += result.printed.length < MAX_OUTPUT_CHARS ? text : ""),
+      output(stream, text) {
+        if (result.printed.length >= MAX_OUTPUT_CHARS) return;
+        result.printed += text;
+        if (stream === "out") result.stdout += text;
+      },
       edit: () => undefined,
       exit: (code) => void (result.code = code),
     });
@@ -148,17 +153,22 @@ export class TestCluster implements MoveSession {
     const begun = cluster.apply({
       type: "shell",
       id,
-      session: this.#freeTerminal(),
+      session,
       line,
       width: WIDTH,
       ...options,
     });
-    if (!begun.ok) return { code: 1, printed: begun.error };
+    if (!begun.ok) return { code: 1, printed: begun.error, stdout: "" };
     this.advance(timeout, hasExited);
-    if (result.code !== undefined) return { code: result.code, printed: result.printed };
+    if (result.code !== undefined)
+      return {
+        ...result,
+        code: result.code,
+        pipeCodes: cluster.machines.terminals.session(session).pipeCodes,
+      };
     cluster.apply({ type: "shell-input", id, input: { kind: "interrupt" } });
     this.advance(INTERRUPT_TIMEOUT, hasExited);
-    return { code: 130, printed: result.printed };
+    return { ...result, code: 130 };
   }
 
   readonly typeLine = (line: string, mode: MoveMode): Promise<LineResult> => {
@@ -175,16 +185,16 @@ export class TestCluster implements MoveSession {
     return Promise.resolve();
   };
 
-  readonly outputOf = (line: string): string => {
+  readonly outputOf = (line: string): LineResult => {
     const known = this.#outputs.get(line);
-    if (known && this.now.time < known.at + OUTPUT_TTL) return known.text;
+    if (known && this.now.time < known.at + OUTPUT_TTL) return known.result;
     // The listener may read a command itself.
     const { onPoll } = this;
     this.onPoll = undefined;
-    const text = this.runLine(line, { hidden: true }, READ_TIMEOUT).printed;
+    const result = this.runLine(line, { hidden: true }, READ_TIMEOUT);
     this.onPoll = onPoll;
-    this.#outputs.set(line, { text, at: this.now.time });
-    return text;
+    this.#outputs.set(line, { result, at: this.now.time });
+    return result;
   };
 
   readonly wait = (duration: number): Promise<void> => Promise.resolve(this.advance(duration));

@@ -149,7 +149,11 @@ describeLab(await loadLab("architecture"), {
         file(workload({ spec: { selector: { matchLabels: { app: "nginx" } } } })),
         /line \d+: .*selector/,
       ],
-      "no replicas": [file(workload({ spec: { replicas: 0 } })), "web.ready is 0", "0 desired"],
+      "no replicas": [
+        file(workload({ spec: { replicas: 0 } })),
+        "The number of ready pods of web is 0",
+        "0 desired",
+      ],
       "a StatefulSet": [
         file(workload({ kind: "StatefulSet" })),
         "is StatefulSet, but must be Deployment",

@@ -44,7 +44,7 @@ describe("the manual's example", () => {
 
   it("quotes a program's output without kubectl's last line", async () => {
     const row = "- It works `kubectl exec client -- sh -c 'echo broken; exit 1' is fine`";
-    expect(await messageFor(row)).toBe("Expected: It works. Observed: The test got: broken.");
+    expect(await messageFor(row)).toBe("Expected: It works. Observed: The test's command failed: broken.");
   });
 
   it("names a pod's problem, with a capital, only if the test concerns that pod", async () => {

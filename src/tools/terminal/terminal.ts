@@ -8,6 +8,7 @@ import type { ObjectRef } from "../../machine/userland/io";
 import { Pipe } from "../../machine/userland/shell/pipe";
 import { promptObservers, type ShellPrompt } from "../../machine/userland/shell/prompt-observer";
 import type { Screen } from "../../machine/userland/system";
+import { valuesIn } from "../../machine/userland/shell/arrays";
 import { InnerHistories, MAX_HISTORY, PromptMatcher } from "./inner-shells";
 import type { Machine } from "./machine-system";
 import { Shell } from "./shell";
@@ -182,6 +183,14 @@ export class TerminalSession {
   #died({ code }: ExitStatus): void {
     this.shell.hangUp();
     if (this.#job !== undefined) this.#done(this.#job, code);
+  }
+
+  /** The exit codes of the last pipeline but for its last command's; undefined after a single command. */
+  get pipeCodes(): readonly number[] | undefined {
+    const codes = valuesIn(this.shell.state.arrays.get("PIPESTATUS") ?? [])
+      .slice(0, -1)
+      .map(Number);
+    return codes.length > 0 ? codes : undefined;
   }
 
   #done(job: Job, code: number): void {

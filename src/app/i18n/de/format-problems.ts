@@ -99,8 +99,10 @@ export const formatProblems: FormatProblemMessages = {
   "earlier-output": ({ text }) =>
     `„${text}“: ein Befehl hat kein „before“; halte die Ausgabe mit „let“ fest und vergleich damit`,
   "not-in-test": ({ text, word }) => `„${text}“: ein Test kann „${word}“ nicht verwenden`,
-  "timed-wait": ({ word }) =>
-    `„wait until“ kann „${word}“ nicht verwenden; entferne es oder schreibe stattdessen eine Erwartung`,
+  "timed-wait": ({ word }) => `„wait until“ kann „${word}“ nicht verwenden; entferne es`,
+  "timed-mistake": ({ word }) => `ein Block „mistake“ kann „${word}“ nicht verwenden; entferne es`,
+  "check-shape": () =>
+    "jede Bedingung braucht einen eigenen Listenpunkt; beginne diese und die nächste Zeile mit „- “",
   "unknown-placeholder": ({ name, near }) =>
     `{${name}} ist hier nicht definiert; ${suggestion(near && `{${near}}`) || "definiere es darüber mit „let“"}`,
   "open-here-document": ({ word }) =>

@@ -4,6 +4,7 @@ import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import type { LabResultMessages } from "../en/lab-results";
 import { firstWords } from "./problems";
+import { propertyNames, propertyStates } from "./property-readings";
 import { submission } from "./submission-problems";
 import { failureText } from "./workload-captions";
 import { workloadReadings } from "./workload-readings";
@@ -24,6 +25,8 @@ const WANTED: ReadonlyMap<Comparison, string> = new Map([
   ["more than", "mehr als "],
   ["less than", "weniger als "],
   ["has", "ein Wert mit "],
+  ["prints", "ein Wert mit "],
+  ["does not print", "ein Wert ohne "],
 ]);
 
 function peerText(peer: AccessPeer): string {
@@ -75,10 +78,14 @@ export const labResults: LabResultMessages = {
     if (percent === undefined) return "Die Nutzer haben keine Adresse, die sie aufrufen können.";
     return percent === 0 ? "Keine Anfrage gelang." : `Nur ${percent} % der Anfragen gelangen.`;
   },
-  printed: (output) => (output === "" ? "Der Test bekam keine Ausgabe." : `Der Test bekam: ${output}`),
-  value: (property, observed, comparison, expected) =>
-    `${property || "Der Wert"} ist ${valueText(observed)}, verlangt ist ${WANTED.get(comparison) ?? ""}` +
-    `${valueText(expected)}.`,
+  printed: (output) =>
+    output === "" ? "Der Wert fehlt: Der Befehl des Tests gab nichts aus." : `Der Test bekam: ${output}`,
+  commandFailed: (error) => `Der Befehl des Tests schlug ${error ? `fehl: ${error}` : "ohne Meldung fehl."}`,
+  succeeded: "Der Befehl des Tests gelang, muss aber fehlschlagen.",
+  value(subject, observed, wanted) {
+    const demand = wanted && `, verlangt ist ${WANTED.get(wanted[0]) ?? ""}${valueText(wanted[1])}`;
+    return `${subject} ist ${valueText(observed)}${demand ?? ""}.`;
+  },
   surplusRight: (role, binding, right, namespace) =>
     `Über das ${binding} erlaubt die ${role} auch „${right}“` +
     (namespace === undefined ? "." : namespace ? ` im Namespace ${namespace}.` : " im ganzen Cluster."),
@@ -103,11 +110,17 @@ export const labResults: LabResultMessages = {
   autoscaler: (targets) => `Sein Messwert und sein Ziel sind ${targets}.`,
   firstWords,
   workloadReadings,
+  propertyNames,
+  propertyStates,
   setup: (reason) => `Das Setup des Labs schlug fehl, unabhängig von den Dateien. ${reason}`,
   setupViolation: {
     "controller-code": "Es startet Controller-Code, den ein Test nicht ausführt.",
     "too-much-work": "Es macht dem Cluster mehr Arbeit, als ein Test erlaubt.",
   },
-  noValue: (property) => `${property} hat keinen Wert.`,
+  theValue: "Der Wert",
+  noValue: (subject) => `${subject} fehlt.`,
+  noOtherValue: "Der Vergleichswert fehlt.",
+  noRequest: "Es wurde keine Anfrage gesendet.",
+  gaveUp: "Der Test hat das Warten nach 20 Minuten aufgegeben.",
   submission,
 };

@@ -174,6 +174,11 @@ export const lessons: LessonMessages = {
   own: "Du kannst eine eigene Lektion schreiben: eine Textdatei, die du auf diese Seite ziehst.",
   template: "Beispiel herunterladen",
   author: "Für Autoren",
+  hasErrors: (count) => `Diese Lektion hat ${count === 1 ? "einen Fehler" : `${count} Fehler`}`,
+  neverMet:
+    "Eine Bedingung mit einem Fehler ist nie erfüllt. Melde den Fehler der Person, von der die Lektion stammt.",
+  commandFailed: (error) => `Der Befehl der Prüfung schlug fehl${error && `: ${error}`}`,
+  noOutput: "Der Wert fehlt: Der Befehl der Prüfung gab nichts aus.",
   dropAgain: "Ändere die Datei und zieh sie wieder hierher: Es geht beim selben Schritt weiter.",
   takeNeedsHost:
     "Ein Link braucht eine gehostete Kopie. Speichere das Ergebnis deiner Hausaufgabe, " +

@@ -97,7 +97,10 @@ export const formatProblems: FormatProblemMessages = {
   "earlier-output": ({ text }) =>
     `"${text}": a command has no "before"; keep its output with "let", and compare with that name`,
   "not-in-test": ({ text, word }) => `"${text}": a test cannot use "${word}"`,
-  "timed-wait": ({ word }) => `"wait until" cannot use "${word}"; remove it, or write an expectation instead`,
+  "timed-wait": ({ word }) => `"wait until" cannot use "${word}"; remove it`,
+  "timed-mistake": ({ word }) => `a "mistake" block cannot use "${word}"; remove it`,
+  "check-shape": () =>
+    'each condition needs a list item of its own; begin this line and the next one with "- "',
   "unknown-placeholder": ({ name, near }) =>
     `{${name}} is not defined here; ${suggestion(near && `{${near}}`) || 'define it above with "let"'}`,
   "open-here-document": ({ word }) =>

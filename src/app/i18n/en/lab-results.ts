@@ -5,6 +5,7 @@ import type { FieldToCheck } from "../../../shared/contracts/request-trace";
 import type { Comparison } from "../../lessons/format/condition";
 import type { PropertyValue } from "../../lessons/judge/read-property";
 import { firstWords } from "./problems";
+import { propertyNames, propertyStates } from "./property-readings";
 import { submission } from "./submission-problems";
 import { failureText } from "./workload-captions";
 import { workloadReadings } from "./workload-readings";
@@ -25,6 +26,10 @@ const WANTED: Readonly<Partial<Record<Comparison, string>>> = {
   is: "be",
   "is not": "not be",
   has: "contain",
+  prints: "contain",
+  "does not print": "not contain",
+  allows: "allow",
+  "allows only": "allow only",
 };
 
 function peerText(peer: AccessPeer): string {
@@ -77,10 +82,15 @@ export const labResults = {
     if (percent === undefined) return "The users have no address to call.";
     return percent === 0 ? "No request succeeded." : `Only ${percent} % of the requests succeeded.`;
   },
-  printed: (output: string) => (output === "" ? "The test got no output." : `The test got: ${output}`),
-  value: (property: string, observed: PropertyValue, comparison: Comparison, expected: PropertyValue) =>
-    `${property || "The value"} is ${valueText(observed)}, but must ${WANTED[comparison] ?? `be ${comparison}`} ` +
-    `${valueText(expected)}.`,
+  printed: (output: string) =>
+    output === "" ? "The value is missing: the test's command printed nothing." : `The test got: ${output}`,
+  commandFailed: (error: string) =>
+    `The test's command failed${error ? `: ${error}` : " without a message."}`,
+  succeeded: "The test's command succeeded, but must fail.",
+  value(subject: string, observed: PropertyValue, wanted?: readonly [Comparison, PropertyValue]): string {
+    const demand = wanted && `, but must ${WANTED[wanted[0]] ?? `be ${wanted[0]}`} ${valueText(wanted[1])}`;
+    return `${subject} is ${valueText(observed)}${demand ?? ""}.`;
+  },
   /** @param namespace "" for all namespaces, and undefined for a URL */
   surplusRight: (role: string, binding: string, right: string, namespace: string | undefined) =>
     `Through the ${binding}, the ${role} also allows "${right}"` +
@@ -111,12 +121,18 @@ export const labResults = {
   autoscaler: (targets: string) => `Its measurement and target are ${targets}.`,
   firstWords,
   workloadReadings,
+  propertyNames,
+  propertyStates,
   setup: (reason: string) => `The lab's setup failed, whatever the files say. ${reason}`,
   setupViolation: {
     "controller-code": "It starts controller code, which a test does not run.",
     "too-much-work": "It makes the cluster do more work than a test allows.",
   },
-  noValue: (property: string) => `${property} has no value.`,
+  theValue: "The value",
+  noValue: (subject: string) => `${subject} is missing.`,
+  noOtherValue: "The value to compare it with is missing.",
+  noRequest: "No request was sent.",
+  gaveUp: "The test gave up waiting after 20 minutes.",
   submission,
 };
 

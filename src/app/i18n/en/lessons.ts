@@ -179,6 +179,10 @@ export const lessons = {
   own: "To write your own lesson, create a Markdown file and drop it on this page.",
   template: "Download an example",
   author: "For the author",
+  hasErrors: (count: number) => `This lesson has ${count === 1 ? "an error" : `${count} errors`}`,
+  neverMet: "A condition with an error is never met. Tell the lesson's author.",
+  commandFailed: (error: string) => `The check's command failed${error && `: ${error}`}`,
+  noOutput: "The value is missing: the check's command printed nothing.",
   dropAgain: "Edit the file and drop it here again. The lesson resumes at the same step.",
   takeNeedsHost:
     "A link needs a hosted copy. To move homework, press “Save my result”, and drop that file on the other device.",

@@ -79,8 +79,10 @@ export type FigureHeight = Readonly<Record<"wide" | "stacked", number>>;
 export interface WrittenSlide {
   /** The slide's lines in the file, from 1 and inclusive. They end before the next heading. */
   readonly lines: { readonly first: number; readonly last: number };
-  /** Sorted by line. If there is one, the other members are incomplete. */
+  /** Sorted by line. */
   readonly problems: readonly Problem[];
+  /** A problem is not playable, so the other members are incomplete. */
+  readonly isBroken: boolean;
   /** The section's anchor in the article, the same in each language; "" for none. */
   readonly id: string;
   readonly title: string;

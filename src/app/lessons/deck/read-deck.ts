@@ -7,7 +7,7 @@ import { readImages } from "../../../shared/text/image-references";
 import { readCluster, readFields, textOf } from "../format/front-matter";
 import { normalizeLessonFile, rowsOf } from "../format/normalize";
 import { readOutline, withoutBlocks, type Section } from "../format/outline";
-import { ProblemCollector, type Problem } from "../format/problem";
+import { preventsPlaying, ProblemCollector, type Problem } from "../format/problem";
 import { DECK_FORMAT, type WrittenDeck, type WrittenSlide } from "./deck";
 import { readHead } from "./head-lines";
 import { readSlide, type SlideContext } from "./read-slide";
@@ -107,7 +107,7 @@ export function readDeck(file: string, captionKeys: readonly string[]): WrittenD
       original: (line) => rows[line - 1] ?? "",
     });
     const problems = [...within(first, last), ...own.problems].toSorted(byLine);
-    slides.push({ ...slide, lines: { first, last }, problems });
+    slides.push({ ...slide, lines: { first, last }, problems, isBroken: preventsPlaying(problems) });
   }
   const problems = [...findings.problems, ...within(1, (sections[0]?.line ?? Infinity) - 1)].toSorted(byLine);
   return { title, description, intro: prose, slides, images, problems, isRefused: false };

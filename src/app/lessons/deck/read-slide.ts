@@ -15,7 +15,7 @@ export interface SlideContext extends StepContext {
   /** The deck's own. */
   readonly cluster: ClusterConfig;
   /** The last slide before this one that is no text slide. */
-  readonly previous: Pick<WrittenSlide, "script" | "session" | "problems"> | undefined;
+  readonly previous: Pick<WrittenSlide, "script" | "session" | "isBroken"> | undefined;
 }
 
 /** Each slide of a chain runs the moves of all earlier ones. */
@@ -59,7 +59,9 @@ function questionOf({ text, line }: Part, findings: ProblemCollector): SlideQues
 }
 
 function buttonsOf(block: Part, findings: ProblemCollector): WrittenSlide["buttons"] {
-  return readItems(block).items.map(({ text: label, line, below }) => {
+  const { items, stray } = readItems(block);
+  if (stray) findings.addPlayable(stray.line, "wrong-field", { field: "buttons", takes: "- LABEL" });
+  return items.map(({ text: label, line, below }) => {
     const move = below.map(({ text }) => text.replace(/^(?: {2}|\t)/, "")).join("\n");
     readMoves(move, line + 1, findings);
     return { label, move };
@@ -77,7 +79,7 @@ function startOf(choice: Part | undefined, context: SlideContext): Pick<SlideScr
       takes: "previous, { masters: 1, workers: 2 }",
     });
   } else if (!previous || previous.session !== undefined) findings.add(choice.line, "no-previous", {});
-  else if (previous.problems.length > 0) findings.add(choice.line, "broken-previous", {});
+  else if (previous.isBroken) findings.add(choice.line, "broken-previous", {});
   else if (previous.script.earlier.length + 2 > MAX_CHAIN)
     findings.add(choice.line, "long-chain", { most: MAX_CHAIN });
   else {
@@ -120,7 +122,10 @@ function textOf(
   return { body: { markdown: proseOf(parts.slice(0, end)), ...layout }, prose: proseOf(parts.slice(end)) };
 }
 
-export function readSlide(section: Section, context: SlideContext): Omit<WrittenSlide, "lines" | "problems"> {
+export function readSlide(
+  section: Section,
+  context: SlideContext,
+): Omit<WrittenSlide, "lines" | "problems" | "isBroken"> {
   const { findings, first, original } = context;
   const blocks = blocksOf(section, findings);
   const parts = section.parts.filter(({ text }) => text.length <= MAX_BLOCK_LENGTH);

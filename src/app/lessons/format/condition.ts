@@ -50,7 +50,9 @@ export type Comparison =
   | "allows only"
   | "allows"
   | "prints"
-  | "does not print";
+  | "does not print"
+  /** The command fails, and its output contains the text. `fails` alone has the empty text. */
+  | "fails with";
 
 /** The timing requirement of a condition. */
 export type When =
@@ -72,6 +74,8 @@ export interface Condition {
   readonly left: Value;
   readonly comparison: Comparison;
   readonly right: Value;
+  /** It has a playable problem, and is never met. */
+  readonly isFaulty?: true;
 }
 
 const WHEN = /^(?:(?<word>always|first|then)|(?<timed>within|for) (?<span>[\d.]+ ?[a-z]+))[:,]? /;
@@ -88,8 +92,15 @@ const COMPARISONS: readonly Comparison[] = [
   "allows",
   "prints",
   "does not print",
+  "fails with",
 ];
-const SUBSTRING_COMPARISONS: ReadonlySet<string> = new Set(["has", "prints", "does not print"]);
+const SUBSTRING_COMPARISONS: ReadonlySet<string> = new Set(["has", "prints", "does not print", "fails with"]);
+/** Every text contains the empty one, so these ask whether there is any. */
+const WITH_EMPTY_TEXT: Readonly<Record<string, Comparison>> = {
+  has: "is",
+  prints: "is",
+  "does not print": "is not",
+};
 const COMPARED = new RegExp(`^(?<left>.+?) (?<comparison>${COMPARISONS.join("|")}) (?<right>.+)$`);
 const NUMBER = /^(?<number>-?\d+(?:\.\d+)?) ?(?<unit>%)?$/;
 const READ = /^(?:(?<kind>[a-z]+) )?(?<name>[\w{}][\w{}/-]*)\.(?<property>[a-z-]+)$/i;
@@ -104,39 +115,61 @@ const OPERATOR_ALIASES: readonly (readonly [RegExp, string])[] = [
   [/ is (at least|at most|more than|less than) /, " $1 "],
 ];
 
-/** Longer conditions are truncated to bound the parsing time. */
+/** This limit bounds the parsing time. */
 const MAX_LENGTH = 1000;
 
 export function readCondition(text: string, line: number, findings: ProblemCollector): Condition | undefined {
-  const input = normalizeTypography(text).trim().slice(0, MAX_LENGTH);
+  const whole = normalizeTypography(text).trim();
+  const input = whole.slice(0, MAX_LENGTH);
   const isLine = /^(?:(?:always|first|then|(?:within|for) [^:,]+)[:,]? )?(?:kubectl|helm) /.test(input);
-  let rest = isLine
+  const timedText = isLine
     ? input
     : OPERATOR_ALIASES.reduce((all, [sign, words]) => all.replace(sign, words), input);
-  const { word, timed, span = "" } = WHEN.exec(rest)?.groups ?? {};
+  const { word, timed, span = "" } = WHEN.exec(timedText)?.groups ?? {};
   const seconds = readSpan(span);
-  if (timed !== undefined && seconds === undefined && (timed === "for" || findings.isStrict))
-    return findings.add(line, "wrong-condition", { text: input, at: span, near: `${timed} 2 min` });
-  const when = whenOf(word, timed, seconds);
-  rest = rest.replace(WHEN, "");
-  const { left = "", comparison = "", right = "" } = COMPARED.exec(rest)?.groups ?? {};
-  if (comparison === "")
-    return findings.add(line, "wrong-condition", { text: input, at: rest, near: nearComparison(rest) });
+  const sides = readSides(timedText.replace(WHEN, ""), input, line, findings);
+  if (sides === undefined) return undefined;
+  const condition: Condition = { text: input, when: whenOf(word, timed, seconds), ...sides };
+  if (whole.length > MAX_LENGTH)
+    findings.addPlayable(line, "long-text", { length: whole.length, most: MAX_LENGTH });
+  else if (timed !== undefined && seconds === undefined)
+    findings.addPlayable(line, "wrong-condition", { text: input, at: span, near: `${timed} 2 min` });
+  // The earlier output is not kept, so a command would be compared with itself.
+  else if (sides.left.kind === "line" && sides.right.kind === "before")
+    findings.addPlayable(line, "earlier-output", { text: input });
+  else return condition;
+  return { ...condition, isFaulty: true };
+}
+
+/** @param text the condition `input` without its timing */
+function readSides(
+  text: string,
+  input: string,
+  line: number,
+  findings: ProblemCollector,
+): Pick<Condition, "left" | "comparison" | "right"> | undefined {
+  const found = COMPARED.exec(text) ?? COMPARED.exec(text.replace(/ fails$/, ' fails with ""'));
+  const { left = "", comparison: written = "", right = "" } = found?.groups ?? {};
+  if (written === "")
+    return findings.add(line, "wrong-condition", { text: input, at: text, near: nearComparison(text) });
   const a = readValue(left, line, findings, input);
   // Output is always compared as text.
   const isWord = a?.kind === "line" && Object.hasOwn(BOOLEAN_WORDS, right.trim());
   const b: Value | undefined =
-    isWord || SUBSTRING_COMPARISONS.has(comparison)
+    isWord || SUBSTRING_COMPARISONS.has(written)
       ? { kind: "plain", value: right.replace(/^"(.*)"$/, "$1") }
       : readValue(right, line, findings, input);
   if (a === undefined || b === undefined || !validateLeftSide(a, input, left, line, findings))
     return undefined;
+  if (written === "fails with" && a.kind !== "line")
+    return findings.add(line, "wrong-condition", { text: input, at: "fails", near: "" });
   // The output of a command at the start of the step is not kept.
   if (b.kind === "before" && a.kind === "read" && runsCommands(a))
     return findings.add(line, "wrong-condition", { text: input, at: right, near: "" });
-  const takes = typeMismatch(a, comparison as Comparison, b);
+  const takes = typeMismatch(a, written as Comparison, b);
   if (takes !== undefined) return findings.add(line, "wrong-value", { text: input, value: right, takes });
-  return { text: input, when, left: a, comparison: comparison as Comparison, right: b };
+  const comparison = (right === '""' && own(WITH_EMPTY_TEXT, written)) || (written as Comparison);
+  return { left: a, comparison, right: b };
 }
 
 /** Rejects a constant left side: `web is 3` could never be true. */

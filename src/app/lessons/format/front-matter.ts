@@ -25,7 +25,7 @@ const FIELDS = ["format", "title", "minutes", "course", "cures", "cluster", "sub
 /** A name for a chart, a release and a folder of Files. */
 const CHART_NAME = /^[a-z](?:[a-z\d-]{0,38}[a-z\d])?$/;
 
-/** Maximum length of the front matter, in characters. The rest is ignored. */
+/** Maximum length of the front matter, in characters. */
 const MAX_LENGTH = 4000;
 
 /** Returns the parsed value, or the parser's error message. */
@@ -79,6 +79,8 @@ export function readFields(
     return findings.add(1, "no-front-matter", {
       said: typeof content === "string" ? content.slice(0, 200) : "",
     });
+  if (text.length > MAX_LENGTH)
+    findings.addPlayable(1, "long-text", { length: text.length, most: MAX_LENGTH });
   const fields = content as Record<string, unknown>;
   const lineOf = (field: string): number => 2 + rowOf(text.split("\n"), field);
   const unknownFields = Object.keys(fields).filter((field) => !known.includes(field));
@@ -175,6 +177,8 @@ function readCourse(text: string): Course {
 export function readClusterBlock(block: string, line: number, findings: ProblemCollector): ClusterConfig {
   const rows = block.split("\n").map(normalizeYamlRow);
   const content = readYaml(rows.join("\n"));
+  if (block.length > MAX_LENGTH)
+    findings.addPlayable(line, "long-text", { length: block.length, most: MAX_LENGTH });
   if (typeof content === "object" && !Array.isArray(content))
     return readCluster(content, (field) => line + Math.max(0, rowOf(rows, field)), findings);
   findings.add(line, "cluster-shape", { said: textOf(content).slice(0, 200) });

@@ -230,8 +230,7 @@ export function readMovesByLine(
       if (word !== undefined) while (i + 1 < rows.length && rows[i]?.trimEnd() !== word) i++;
       // An invisible space after the word would make the rest of the block part of the document.
       if (word !== undefined && rows[i]?.trimEnd() === word) rows[i] = word;
-      else if (word !== undefined && findings.isStrict)
-        findings.add(first + from, "open-here-document", { word });
+      else if (word !== undefined) findings.addPlayable(first + from, "open-here-document", { word });
       const line = [row.slice(2), ...rows.slice(from + 1, i + 1)].join("\n");
       moves.set(first + from, { kind: "typed", line: normalizeCode(line) });
       continue;
@@ -249,7 +248,10 @@ function readMove(row: string, line: number, findings: ProblemCollector): Move |
   if (seconds !== undefined) return { kind: "wait", seconds };
   if (text.startsWith("wait until ")) {
     const condition = readCondition(text.slice("wait until ".length), line, findings);
-    return condition && { kind: "until", condition };
+    if (condition === undefined || condition.when.kind === "now")
+      return condition && { kind: "until", condition };
+    findings.addPlayable(line, "timed-wait", { word: condition.when.kind });
+    return { kind: "until", condition: { ...condition, isFaulty: true } };
   }
   const { name, said = "" } = /^let (?<name>\w+) (?:=|be) (?<said>.+)$/.exec(text)?.groups ?? {};
   if (name !== undefined) {

@@ -40,6 +40,12 @@ export interface Problems {
   readonly "mark-without-command": object;
   readonly "not-read-only": { readonly text: string; readonly known: string };
   readonly "wrong-wait": { readonly text: string };
+  readonly "earlier-output": { readonly text: string };
+  readonly "timed-wait": { readonly word: string };
+  readonly "timed-mistake": { readonly word: string };
+  /** A condition that does not end a list item. */
+  readonly "check-shape": object;
+  readonly "open-here-document": { readonly word: string };
   /** An incident is one step, with checks. */
   readonly "incident-shape": object;
   readonly "no-steps": object;
@@ -53,11 +59,8 @@ export interface Problems {
   readonly "no-expectation": object;
   readonly "second-apply": object;
   readonly "few-workers": { readonly least: number };
-  readonly "earlier-output": { readonly text: string };
   readonly "not-in-test": { readonly text: string; readonly word: string };
-  readonly "timed-wait": { readonly word: string };
   readonly "unknown-placeholder": { readonly name: string; readonly near: string };
-  readonly "open-here-document": { readonly word: string };
   readonly "long-test": { readonly minutes: number };
   readonly "block-twice": { readonly block: string };
   readonly "misplaced-block": { readonly block: string; readonly belongsInTask: boolean };
@@ -118,20 +121,24 @@ export interface Problems {
 
 export type Problem = {
   [K in keyof Problems]: { readonly line: number; readonly key: K; readonly values: Problems[K] };
-}[keyof Problems];
+}[keyof Problems] & {
+  /** The rest has been parsed as its author means it, so a stored or linked lesson or slide can play. */
+  readonly isPlayable?: true;
+};
+
+export const preventsPlaying = (problems: readonly Problem[]): boolean =>
+  problems.some(({ isPlayable }) => !isPlayable);
 
 /** Collects problems, so that one pass reports them all. */
 export class ProblemCollector {
   readonly problems: Problem[] = [];
-  /** True for a lab or a catalog. Lessons and decks tolerate some mistakes, so that existing files keep working. */
-  readonly isStrict: boolean;
-
-  constructor({ isStrict = false } = {}) {
-    this.isStrict = isStrict;
-  }
 
   add<K extends keyof Problems>(line: number, key: K, values: Problems[K]): undefined {
     this.problems.push({ line, key, values } as Problem);
     return undefined;
+  }
+
+  addPlayable<K extends keyof Problems>(line: number, key: K, values: Problems[K]): void {
+    this.problems.push({ line, key, values, isPlayable: true } as Problem);
   }
 }

@@ -90,7 +90,7 @@ export function readApplication(all: readonly Part[], findings: ProblemCollector
 export function problemsOfValues({ vary, parts }: Application): readonly Problem[] {
   const rounds = Math.max(0, ...vary.map(({ choices }) => choices.length));
   for (let round = 1; round < rounds; round++) {
-    const findings = new ProblemCollector({ isStrict: true });
+    const findings = new ProblemCollector();
     const choices = vary.map((variable) => round % variable.choices.length);
     fillApplication(parts, valuesFor(vary, choices), findings);
     if (findings.problems.length > 0) return findings.problems;

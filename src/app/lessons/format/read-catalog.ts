@@ -145,7 +145,7 @@ function readFault(
 }
 
 /** Leaves the faults' blocks unparsed, so that a built-in catalog opens quickly. */
-export function outlineCatalog(file: string, findings = new ProblemCollector({ isStrict: true })): Catalog {
+export function outlineCatalog(file: string, findings = new ProblemCollector()): Catalog {
   const { head, first, rows } = normalizeLessonFile(file);
   const { title, minutes, cluster } = readFrontMatter(head, findings, "incidents");
   const sections = readOutline(rows, first, BLOCKS, findings);
@@ -165,7 +165,7 @@ export function outlineCatalog(file: string, findings = new ProblemCollector({ i
 /** Reports only the first faulty variant, since the others mostly repeat its problems. */
 function problemsOfFault(catalog: Catalog, fault: Fault): readonly Problem[] {
   for (const variant of variantsOf(fault)) {
-    const findings = new ProblemCollector({ isStrict: true });
+    const findings = new ProblemCollector();
     const { test, upgrade } = readIncident(catalog, variant, findings);
     if ((upgrade?.start ?? test.length) === 0) findings.add(fault.line, "missing-block", { block: "test" });
     if (findings.problems.length > 0) return findings.problems;
@@ -183,7 +183,7 @@ function problemsOfPair(catalog: Catalog, pair: Pair): readonly Problem[] {
 }
 
 export function readCatalog(file: string): CatalogParseResult {
-  const findings = new ProblemCollector({ isStrict: true });
+  const findings = new ProblemCollector();
   if (file.length > MAX_CATALOG_LENGTH) {
     findings.add(1, "long-file", { length: file.length, most: MAX_CATALOG_LENGTH });
     return { ok: false, problems: findings.problems };

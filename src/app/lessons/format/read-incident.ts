@@ -140,7 +140,7 @@ function joinTest(
 export function readIncident(
   { cluster }: Catalog,
   variant: Variant,
-  findings = new ProblemCollector({ isStrict: true }),
+  findings = new ProblemCollector(),
 ): Incident {
   const { entry, members, variation } = variant;
   const { vary, parts: blocks, plain } = entry.application;

@@ -124,10 +124,10 @@ describe("readLab", () => {
     ["not-in-test", "wait until you.typed has apply"],
     ["earlier-output", "wait until kubectl get pods is before"],
     ["long-test", "wait 999999 h"],
-  ])("reports %s in a test and in the setup, but not in a lesson: %s", (key, row) => {
+  ])("reports %s in a test and in the setup, while a stored lesson plays: %s", (key, row) => {
     expect(problemsOf(task("a", block("test", EXPECTATION, row)))).toEqual([`5 ${key}`]);
     expect(problemsOf(block("setup", row) + task("a", TEST))).toEqual([`2 ${key}`]);
-    expect(readLesson(`${HEAD.replace("kind: lab\n", "")}## Step\n${block("do", row)}`).ok).toBe(true);
+    expect(readLesson(`${HEAD.replace("kind: lab\n", "")}## Step\n${block("do", row)}`).lesson).toBeDefined();
   });
 
   it.each([

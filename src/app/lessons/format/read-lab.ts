@@ -97,7 +97,7 @@ export function withoutSolutions(file: string): string {
 }
 
 export function readLab(file: string): LabParseResult {
-  const findings = new ProblemCollector({ isStrict: true });
+  const findings = new ProblemCollector();
   if (file.length > MAX_FILE_LENGTH) {
     findings.add(1, "long-file", { length: file.length, most: MAX_FILE_LENGTH });
     return { ok: false, problems: findings.problems };

@@ -20,15 +20,16 @@ import {
 } from "./lesson";
 import { readList } from "./list";
 import { readMoves, readsCluster } from "./move";
-import { readOutline, type Part, type Section } from "./outline";
+import { filledRows, readOutline, type Part, type Section } from "./outline";
 import { normalizeLessonFile } from "./normalize";
-import { ProblemCollector, type Problem } from "./problem";
+import { preventsPlaying, ProblemCollector, type Problem } from "./problem";
 import { hasDuplicateChoice, readQuestion } from "./question";
 import { readSpan } from "./span";
 
 export type LessonParseResult =
   | { readonly ok: true; readonly lesson: Lesson }
-  | { readonly ok: false; readonly problems: readonly Problem[] };
+  /** `lesson` is set if all problems are playable. */
+  | { readonly ok: false; readonly problems: readonly Problem[]; readonly lesson?: Lesson };
 
 /** Length limits, in characters. They keep a lesson readable in a few minutes, and bound the parsing time. */
 export const MAX_FILE_LENGTH = 100_000;
@@ -47,7 +48,7 @@ const BLOCKS = {
   check: (step: StepDraft, { text, line }: Part, findings: ProblemCollector) =>
     void (step.checks = readChecks(text, line, findings)),
   mistake: (step: StepDraft, { text, line }: Part, findings: ProblemCollector) =>
-    void (step.mistakes = readChecks(text, line, findings)),
+    void (step.mistakes = readChecks(text, line, findings, "mistake")),
   wait: (step: StepDraft, { text, line }: Part, findings: ProblemCollector) =>
     void (step.wait = readWait(text, line, findings)),
   ask: (step: StepDraft, { text, line }: Part, findings: ProblemCollector) =>
@@ -88,7 +89,9 @@ export function readLesson(file: string): LessonParseResult {
   else if (isIncident && (steps.length > 1 || !sections[0]?.parts.some(({ block }) => block === "check")))
     findings.add(sections[1]?.line ?? first, "incident-shape", {});
   const problems = findings.problems.toSorted((a, b) => a.line - b.line);
-  return problems.length > 0 ? { ok: false, problems } : { ok: true, lesson: { ...about, steps } };
+  const lesson = { ...about, steps };
+  if (problems.length === 0) return { ok: true, lesson };
+  return { ok: false, problems, ...(!preventsPlaying(problems) && { lesson }) };
 }
 
 /** Parses only the front matter, for lesson lists. Five times as fast as a full parse. */
@@ -182,16 +185,39 @@ export function splitCheck(item: string): { readonly text: string; readonly cond
   return { text: text.slice(0, begin).trim(), condition: text.slice(begin + 1, end) };
 }
 
-export function readChecks(text: string, first: number, findings: ProblemCollector): readonly Check[] {
+/** The rows of a block that end with a condition, but that the list would drop, or take for a goal's text. */
+function strayChecks(text: string, first: number): readonly (Check & { readonly line: number })[] {
+  const { items } = readList(text, first);
+  const lastRows = new Set(items.map((item) => item.line + item.text.split("\n").length - 1));
+  return filledRows({ block: "", text, line: first }).flatMap(({ text: row, line }) => {
+    const found = lastRows.has(line) ? undefined : splitCheck(row.trim().replace(/^[-*+]\s*/, ""));
+    const condition = found && readCondition(found.condition, line, new ProblemCollector());
+    return condition ? { line, text: found.text, condition: { ...condition, isFaulty: true } } : [];
+  });
+}
+
+/** @param block a `mistake` is evaluated at one instant, so it takes no timing */
+export function readChecks(
+  text: string,
+  first: number,
+  findings: ProblemCollector,
+  block: "check" | "mistake" = "check",
+): readonly Check[] {
   const { items } = readList(text, first);
   if (items.length === 0) findings.add(first, "no-condition", { text });
-  return items.flatMap(({ text: item, line }): Check[] => {
+  const stray = items.length === 0 ? [] : strayChecks(text, first);
+  for (const { line } of stray) findings.addPlayable(line, "check-shape", {});
+  const listed = items.flatMap(({ text: item, line }): Check[] => {
     const found = splitCheck(item);
     if (found === undefined) {
       findings.add(line, "no-condition", { text: item });
       return [];
     }
     const condition = readCondition(found.condition, line, findings);
-    return condition === undefined ? [] : [{ text: found.text, condition }];
+    if (condition === undefined) return [];
+    if (block === "check" || condition.when.kind === "now") return [{ text: found.text, condition }];
+    findings.addPlayable(line, "timed-mistake", { word: condition.when.kind });
+    return [{ text: found.text, condition: { ...condition, isFaulty: true } }];
   });
+  return [...listed, ...stray];
 }

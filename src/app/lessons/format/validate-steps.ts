@@ -45,14 +45,11 @@ function textWithPlaceholders(step: TestStep): string {
 function validateCondition(step: TestStep, findings: ProblemCollector): void {
   const condition = conditionOf(step);
   if (condition === undefined) return;
-  const { when, left, right, text } = condition;
+  const { when, left, text } = condition;
   const readsLearner = left.kind === "read" && left.subjects[0] === "you";
-  if (step.kind === "move" && when.kind !== "now") findings.add(step.line, "timed-wait", { word: when.kind });
-  else if (when.kind === "first" || when.kind === "then" || readsLearner)
+  const isSequenced = step.kind === "expectation" && (when.kind === "first" || when.kind === "then");
+  if (isSequenced || readsLearner)
     findings.add(step.line, "not-in-test", { text, word: readsLearner ? "you" : when.kind });
-  // The earlier output is not kept, so a command would be compared with itself.
-  else if (left.kind === "line" && right.kind === "before")
-    findings.add(step.line, "earlier-output", { text });
 }
 
 export function validateSteps(

@@ -3,8 +3,12 @@ import type { Scene } from "../../worker/protocol/protocol";
 import { readCondition, type Condition } from "../format/condition";
 import { ProblemCollector } from "../format/problem";
 import { addName, holds, CheckEvaluator, withNames } from "./check-evaluator";
+import type { LineResult } from "./command-result";
 
 const SECOND = 1_000_000;
+
+const success = (stdout: string | undefined): LineResult | undefined =>
+  stdout === undefined ? undefined : { code: 0, printed: stdout, stdout };
 
 /** A scene in which `web` has this many ready replicas. */
 function scene(seconds: number, ready: number): Scene {
@@ -48,6 +52,9 @@ it.each<[string, readonly number[], boolean]>([
   ["web.ready is before", [2, 2], true],
   ["api.ready is before", [2, 2], false],
   ["api.pod is db.pod", [2], false],
+  ["web.ready is not api.ready", [2], false],
+  ["web.ready is not {unknown}", [2], false],
+  ["pod {unknown}.there is no", [2], false],
   ["always web.ready at least 3", [3, 4, 3], true],
   ["always web.ready at least 3", [3, 2, 3], false],
   ["for 2 s web.ready is 3", [2, 3, 3, 3], true],
@@ -84,10 +91,44 @@ it("discards later observations after a rewind", () => {
 it("does not treat pending command output as a mismatch", () => {
   const judge = new CheckEvaluator([read("always kubectl get pods prints web")]);
   const evaluate = (at: number, printed: string | undefined) =>
-    judge.evaluate({ begin: scene(0, 3), scene: scene(at, 3), names: {}, outputOf: () => printed }, 0)[0];
+    judge.evaluate(
+      { begin: scene(0, 3), scene: scene(at, 3), names: {}, outputOf: () => success(printed) },
+      0,
+    )[0];
   expect(evaluate(1, undefined)).toMatchObject({ met: false, lost: false });
   expect(evaluate(2, "web-1")).toMatchObject({ met: true, lost: false });
   expect(evaluate(3, "none")).toMatchObject({ met: false, lost: true });
+});
+
+it.each(["always kubectl get pods does not print web", "always secret db/password.there is no"])(
+  "loses %s when its command fails",
+  (text) => {
+    const outputOf = (): LineResult => ({ code: 1, printed: "The connection was refused", stdout: "" });
+    const context = { begin: scene(0, 3), scene: scene(1, 3), names: {}, outputOf };
+    expect(new CheckEvaluator([read(text)]).evaluate(context, 0)).toMatchObject([{ met: false, lost: true }]);
+  },
+);
+
+it.each([
+  ["pod a.node is not worker-1", false],
+  ['pod a.node is ""', true],
+  ["pod a.node is {empty}", false],
+  ["pod a.status has {empty}", false],
+  ["pod a.status is not {none}", false],
+  ["web.cpuRequest at most 100m", false],
+  ["web.cpuRequest is 0", true],
+  ["kubectl get pods -l app={none} does not print web", false],
+])("on values that are not set, %s is %s", (text, met) => {
+  const web = { namespace: "default", name: "web", pods: ["a"] };
+  const pods = { a: { namespace: "default", name: "a", node: "", status: "Pending", resources: [{}] } };
+  const now = { ...scene(0, 0), workloads: { web }, pods } as unknown as Scene;
+  const context = {
+    begin: now,
+    scene: now,
+    names: { empty: "", none: undefined },
+    outputOf: () => success(""),
+  };
+  expect(holds(read(text), context)).toBe(met);
 });
 
 it("substitutes only defined names", () => {
@@ -102,7 +143,7 @@ it.each([
   [undefined, false],
 ])("evaluates `does not print` on %j", (printed, met) => {
   const now = scene(0, 3);
-  const sight = { begin: now, scene: now, names: {}, outputOf: () => printed };
+  const sight = { begin: now, scene: now, names: {}, outputOf: () => success(printed) };
   expect(holds(read("kubectl get deployments does not print web"), sight)).toBe(met);
 });
 

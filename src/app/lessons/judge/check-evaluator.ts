@@ -3,9 +3,10 @@
  * observations.
  */
 import type { Scene } from "../../worker/protocol/protocol";
-import { runsCommands, type Comparison, type Condition, type Value } from "../format/condition";
+import type { Comparison, Condition, Value } from "../format/condition";
 import type { Wait } from "../format/lesson";
 import { propertyTypeOf } from "../format/properties";
+import { comparedOutput, hasFailed, successfulOutput, type CommandOutputLookup } from "./command-result";
 import type { LearnerCommand } from "./learner-commands";
 import { amountOf } from "./quantities";
 import { readProperty, type PropertyValue } from "./read-property";
@@ -28,9 +29,6 @@ export const withNames = (text: string, names: Names): string =>
     Object.hasOwn(names, name) ? String(names[name]) : whole,
   );
 
-/** Returns a shell command's output, or undefined while it is pending. */
-export type CommandOutputLookup = (line: string) => string | undefined;
-
 export interface CheckContext {
   /** The scene at the start of the step. */
   readonly begin: Scene;
@@ -45,7 +43,21 @@ export interface CheckContext {
   readonly printed?: string;
 }
 
+function placeholdersIn(value: Value): readonly string[] {
+  if (value.kind === "before") return [];
+  const text = value.kind === "plain" ? String(value.value) : value.kind === "read" ? value.name : value.line;
+  return Array.from(text.matchAll(/\{(\w+)\}/g), ([, name = ""]) => name);
+}
+
+/** In a command, braces have other uses, so only the name of a `let` that has found no value counts. */
+const lacksName = (value: Value, names: Names): boolean =>
+  placeholdersIn(value).some((name) =>
+    Object.hasOwn(names, name) ? names[name] === undefined : value.kind !== "line",
+  );
+
+/** Undefined if the value is missing, or if its command is pending or has failed. */
 export function valueOf(value: Value, context: CheckContext, left?: Value): PropertyValue {
+  if (lacksName(value, context.names)) return undefined;
   switch (value.kind) {
     case "plain":
       return typeof value.value === "string" ? withNames(value.value, context.names) : value.value;
@@ -54,41 +66,92 @@ export function valueOf(value: Value, context: CheckContext, left?: Value): Prop
     case "before":
       return left === undefined ? undefined : valueOf(left, { ...context, scene: context.begin });
     case "line":
-      return context.outputOf(withNames(value.line, context.names))?.trim();
+      return successfulOutput(withNames(value.line, context.names), context.outputOf);
   }
 }
 
-const COMPARE: Readonly<Record<Comparison, (a: PropertyValue, b: PropertyValue) => boolean>> = {
-  is: (a, b) => b !== undefined && String(a) === String(b),
-  "is not": (a, b) => a !== undefined && String(a) !== String(b),
+/** The value of the left side, as the condition compares it. */
+export function observedValue(condition: Condition, context: CheckContext): PropertyValue {
+  const { left } = condition;
+  if (left.kind !== "line" || lacksName(left, context.names)) return valueOf(left, context);
+  const line = withNames(left.line, context.names);
+  const result = context.outputOf(line);
+  return result && comparedOutput(condition, line, result);
+}
+
+/** The output of the first failed command that these values read; undefined if none has failed. */
+export function commandErrorOf(values: readonly Value[], context: CheckContext): string | undefined {
+  let error: string | undefined;
+  const outputOf: CommandOutputLookup = (line) => {
+    const result = context.outputOf(line);
+    if (result && hasFailed(line, result)) error ??= result.printed.trim();
+    return result;
+  };
+  for (const value of values) valueOf(value, { ...context, outputOf });
+  return error;
+}
+
+type Present = NonNullable<PropertyValue>;
+
+const contains = (a: Present, b: Present): boolean => String(a).includes(String(b));
+
+const COMPARE: Readonly<Record<Comparison, (a: Present, b: Present) => boolean>> = {
+  is: (a, b) => String(a) === String(b),
+  "is not": (a, b) => String(a) !== String(b),
   "at least": (a, b) => amountOf(a) >= amountOf(b),
   "at most": (a, b) => amountOf(a) <= amountOf(b),
   "more than": (a, b) => amountOf(a) > amountOf(b),
   "less than": (a, b) => amountOf(a) < amountOf(b),
-  has: (a, b) => a !== undefined && String(a).includes(String(b)),
-  "allows only": (a, b) => a !== undefined && surplusRight(String(a), String(b)) === undefined,
-  allows: (a, b) => a !== undefined && surplusRight(String(b), String(a)) === undefined,
-  prints: (a, b) => a !== undefined && String(a).includes(String(b)),
-  "does not print": (a, b) => a !== undefined && !String(a).includes(String(b)),
+  has: contains,
+  "allows only": (a, b) => surplusRight(String(a), String(b)) === undefined,
+  allows: (a, b) => surplusRight(String(b), String(a)) === undefined,
+  prints: contains,
+  "does not print": (a, b) => !contains(a, b),
+  "fails with": contains,
 };
 
 const isQuantity = (value: Value): boolean =>
   value.kind === "read" && value.subjects.some((one) => propertyTypeOf(one, value.property) === "quantity");
 
+/** For these properties, the empty text is a value: a list without items. */
+const LISTS: ReadonlySet<string> = new Set(
+  "taints workloads rights copiedTo hops services pods typed terminal ran ranInTerminal printed".split(" "),
+);
+
+/** Empty output, a field that is not set, or a resource that a container does not request. */
+export function isUnset(value: PropertyValue, of: Value): boolean {
+  if (isQuantity(of)) return value === "" || amountOf(value) === 0;
+  return value === "" && !(of.kind === "read" && LISTS.has(of.property));
+}
+
 /** Evaluates a condition in this scene, ignoring its timing. */
-export function holds({ left, comparison, right }: Condition, context: CheckContext): boolean {
-  const searched = comparison === "has" ? { ...context, addsSpellings: true } : context;
-  const [a, b] = [valueOf(left, searched), valueOf(right, context, left)];
+export function holds(condition: Condition, context: CheckContext): boolean {
+  const { left, comparison, right } = condition;
+  if (condition.isFaulty) return false;
+  const a = observedValue(condition, comparison === "has" ? { ...context, addsSpellings: true } : context);
+  const b = valueOf(right, context, left);
+  if (a === undefined || b === undefined) return false;
+  const isLiteral = right.kind === "plain" && placeholdersIn(right).length === 0;
+  if (!isLiteral && isUnset(b, right.kind === "read" ? right : left)) return false;
+  // Only these can ask for an absence.
+  if (isUnset(a, left) && !["is", "does not print", "fails with"].includes(comparison)) return false;
+  if (b === "" && !isLiteral && (comparison === "has" || comparison === "prints")) return false;
   // `0.1` is `100m`.
-  const isByAmount = a !== undefined && (comparison === "is" || comparison === "is not") && isQuantity(left);
+  const isByAmount = (comparison === "is" || comparison === "is not") && isQuantity(left);
   return isByAmount ? COMPARE[comparison](amountOf(a), amountOf(b)) : COMPARE[comparison](a, b);
 }
 
-/** Pending command output does not interrupt an `always` or `for` condition. */
-const isKnown = ({ when, left }: Condition, context: CheckContext): boolean =>
-  (when.kind !== "always" && when.kind !== "for") ||
-  !runsCommands(left) ||
-  valueOf(left, context) !== undefined;
+/** Undefined while one of its commands is pending, which does not interrupt an `always` or a `for`. */
+function outcomeOf(condition: Condition, context: CheckContext): boolean | undefined {
+  let isPending = false;
+  const outputOf: CommandOutputLookup = (line) => {
+    const result = context.outputOf(line);
+    isPending ||= result === undefined;
+    return result;
+  };
+  const isTrue = holds(condition, { ...context, outputOf });
+  return isPending ? undefined : isTrue;
+}
 
 /** True if the step's minimum wait has passed since the learner's first action. */
 export const hasWaited = (wait: Wait | undefined, since: number | undefined, time: number): boolean =>
@@ -132,13 +195,12 @@ export class CheckEvaluator {
     const { time } = context.scene;
     for (const [i, condition] of this.#conditions.entries()) {
       const seen = this.#seen[i] as ConditionHistory;
-      const isTrue = holds(condition, context);
+      const isTrue = outcomeOf(condition, context);
+      if (isTrue === undefined) continue;
       if (condition.when.kind === "for") {
-        if (isKnown(condition, context) && isTrue !== (heldSinceOf(seen) !== undefined))
-          seen.changes.push(time);
-      } else if (!isTrue) {
-        if (isKnown(condition, context)) seen.not = Math.min(seen.not, time);
-      } else if (!SEQUENCED_KINDS.has(condition.when.kind) || this.#prerequisitesMetAt(i) <= time)
+        if (isTrue !== (heldSinceOf(seen) !== undefined)) seen.changes.push(time);
+      } else if (!isTrue) seen.not = Math.min(seen.not, time);
+      else if (!SEQUENCED_KINDS.has(condition.when.kind) || this.#prerequisitesMetAt(i) <= time)
         seen.so = Math.min(seen.so, time);
     }
     return this.#conditions.map((condition, i) => this.#verdict(condition, i, context, since));
@@ -166,7 +228,7 @@ export class CheckEvaluator {
   #verdict(condition: Condition, i: number, context: CheckContext, since: number | undefined): Verdict {
     const seen = this.#seen[i] as ConditionHistory;
     const { so, not } = seen;
-    const now = valueOf(condition.left, context);
+    const now = observedValue(condition, context);
     const { when } = condition;
     switch (when.kind) {
       case "now":

@@ -1,14 +1,14 @@
 /** The types and lookups that the readers of all subjects share. */
 import type { Scene, WorkloadView } from "../../worker/protocol/protocol";
 import type { PROPERTIES, Subject } from "../format/properties";
+import type { CommandOutputLookup } from "./command-result";
 import type { LearnerCommand } from "./learner-commands";
 
 /** The current scene, and the one at the start of the step. */
 export interface ReadContext {
   readonly scene: Scene;
   readonly begin: Scene;
-  /** The output of a shell command, or undefined while it is pending. */
-  readonly outputOf: (line: string) => string | undefined;
+  readonly outputOf: CommandOutputLookup;
   readonly commands?: readonly LearnerCommand[];
   readonly addsSpellings?: boolean;
   readonly printed?: string;

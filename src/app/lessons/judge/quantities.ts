@@ -7,6 +7,7 @@ type Resource = keyof NonNullable<PodView["resources"]>[number];
 
 /** The value of a number or a quantity; NaN for anything else. */
 export function amountOf(value: string | number | boolean | undefined): number {
+  if (value === "") return Number.NaN;
   const quantity = typeof value === "string" && Number.isNaN(Number(value)) ? readQuantity(value) : "";
   return typeof quantity === "string" ? Number(value) : Number(quantity.nano) / 1e9;
 }

@@ -5,6 +5,7 @@ import type { Scene } from "../../worker/protocol/protocol";
 import { readCondition } from "../format/condition";
 import { ProblemCollector } from "../format/problem";
 import { holds } from "./check-evaluator";
+import type { CommandOutputLookup } from "./command-result";
 import { rightsText, surplusRight } from "./rights";
 
 const scene = { workloads: {}, pods: {} } as Scene;
@@ -12,8 +13,11 @@ const scene = { workloads: {}, pods: {} } as Scene;
 /** @param outputs by a part of the command; any other command is pending */
 function isMet(text: string, outputs: Readonly<Record<string, unknown>>): boolean {
   const condition = assertDefined(readCondition(text, 1, new ProblemCollector()), text);
-  const outputOf = (line: string): string | undefined =>
-    JSON.stringify(Object.entries(outputs).find(([part]) => line.includes(part))?.[1]);
+  const outputOf: CommandOutputLookup = (line) => {
+    const output = Object.entries(outputs).find(([part]) => line.includes(part))?.[1];
+    const stdout = JSON.stringify(output);
+    return output === undefined ? undefined : { code: 0, printed: stdout, stdout };
+  };
   return holds(condition, { scene, begin: scene, names: {}, outputOf });
 }
 

@@ -4,6 +4,7 @@ import { at, isRecord, listIn, recordsIn, textIn, textsIn } from "../../../share
 import { decodeBase64, encodeBase64 } from "../../../shared/encoding/base64";
 import { type PolicyRule } from "../../../shared/kubernetes/policy-rules";
 import { shellLine } from "../../../shared/text/shell-word";
+import { successfulOutput } from "./command-result";
 import type { Kind, ReadContext } from "./property-kind";
 import { rightsText, type Grant } from "./rights";
 
@@ -25,7 +26,7 @@ const objectLine = (kind: string, { namespace, name }: Reference): string =>
 
 /** Undefined while the command is pending, and if it fails. */
 function itemsOf(line: string, { outputOf }: ReadContext): readonly StoredObject[] | undefined {
-  const items = at(readJson(outputOf(line) ?? ""), "items");
+  const items = at(readJson(successfulOutput(line, outputOf) ?? ""), "items");
   return items === undefined ? undefined : recordsIn(items);
 }
 
@@ -96,7 +97,7 @@ function grantsOf(objects: readonly StoredObject[], account: Reference): readonl
 export const SERVICE_ACCOUNT: Kind<"serviceaccount", Reference> = {
   find: (_, name) => referenceOf(name.split("/")),
   exists(account, { outputOf }) {
-    const output = outputOf(objectLine("serviceaccount", account));
+    const output = successfulOutput(objectLine("serviceaccount", account), outputOf);
     return output === undefined ? undefined : isRecord(readJson(output));
   },
   read: {
@@ -111,9 +112,9 @@ interface SecretKey extends Reference {
   readonly key: string;
 }
 
-/** The value in base64. Null if there is none, and undefined while the command is pending. */
+/** The value in base64. Null if there is none, and undefined if the command is pending or has failed. */
 function encodedValueOf(secret: SecretKey, { outputOf }: ReadContext): string | null | undefined {
-  const output = outputOf(objectLine("secret", secret));
+  const output = successfulOutput(objectLine("secret", secret), outputOf);
   if (output === undefined) return undefined;
   const data = at(readJson(output), "data");
   return isRecord(data) && Object.hasOwn(data, secret.key) ? textIn(data, secret.key) : null;

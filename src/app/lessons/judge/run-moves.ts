@@ -2,22 +2,27 @@
 import type { Command, HistoryEntry, Scene } from "../../worker/protocol/protocol";
 import type { Condition, Value } from "../format/condition";
 import { podActionOf, type Move, type PodAction } from "../format/move";
-import { addName, holds, SECOND, valueOf, withNames, type CheckContext, type Names } from "./check-evaluator";
+import {
+  addName,
+  commandErrorOf,
+  holds,
+  observedValue,
+  SECOND,
+  valueOf,
+  withNames,
+  type CheckContext,
+  type Names,
+} from "./check-evaluator";
+import type { CommandOutputLookup, LineResult } from "./command-result";
 import { moveCommands } from "./move-command";
 import type { PropertyValue } from "./read-property";
 
-export { SECOND };
+export { SECOND, type LineResult };
 
 /** Timeout for a lesson's waits, in virtual time. */
 export const LESSON_WAIT_TIMEOUT = 20 * 60 * SECOND;
 
 export const isAction = ({ kind }: Move): boolean => kind === "typed" || kind === "done";
-
-/** Exit code and output of a command. */
-export interface LineResult {
-  readonly code: number;
-  readonly printed: string;
-}
 
 /** `shown` echoes commands and their output in the page's terminal. `setup` keeps them out of the user's actions. */
 export type MoveMode = "hidden" | "shown" | "setup";
@@ -32,7 +37,7 @@ export interface MoveSession {
   /** Rejects if the cluster refuses the command. A traced request runs until it ends. */
   readonly apply: (command: Command, mode: MoveMode) => Promise<unknown>;
   /** The latest output of a command that a condition reads; undefined until it has run. */
-  readonly outputOf: (line: string, time: number) => string | undefined;
+  readonly outputOf: (line: string, time: number) => LineResult | undefined;
   readonly wait: (duration: number, shouldContinue: () => boolean) => Promise<unknown>;
   /** @returns whether the condition was reached before the timeout */
   readonly waitUntil: (
@@ -49,8 +54,13 @@ export type MoveFailure = { readonly index: number } &
   /** `said` is the terminal output or the cluster's error message. `noPod` is the action if it found no pod. */
   (
     | { readonly kind: "failed"; readonly move: string; readonly said: string; readonly noPod?: PodAction }
-    /** Timed out waiting for a condition. */
-    | { readonly kind: "vain"; readonly condition: Condition; readonly now: PropertyValue }
+    /** Timed out waiting for a condition. `error` is the output of its command, if that fails. */
+    | {
+        readonly kind: "vain";
+        readonly condition: Condition;
+        readonly now: PropertyValue;
+        readonly error?: string | undefined;
+      }
     /** A `let` found no value to bind. */
     | { readonly kind: "nameless"; readonly name: string }
   );
@@ -99,13 +109,20 @@ export async function executeMoves(
         const reached = (): boolean => holds(condition, context());
         if (await session.waitUntil(LESSON_WAIT_TIMEOUT, reached, shouldContinue))
           session.onReached?.(condition, context(), index);
-        else if (shouldContinue())
-          failures.push({ index, kind: "vain", condition, now: valueOf(condition.left, context()) });
+        else if (shouldContinue()) failures.push({ index, ...timeoutOf(condition, context()) });
         break;
       }
       case "let": {
-        const value = await freshValueOf(move.value, context, session, mode === "shown" ? "hidden" : mode);
-        if (value === undefined) failures.push({ index, kind: "nameless", name: move.name });
+        const fresh = await withFreshOutputs(
+          move.value,
+          context,
+          session,
+          mode === "shown" ? "hidden" : mode,
+        );
+        const [value, said] = [valueOf(move.value, fresh), commandErrorOf([move.value], fresh)];
+        if (said !== undefined)
+          failures.push({ index, kind: "failed", move: withNames(move.text, names), said });
+        else if (value === undefined) failures.push({ index, kind: "nameless", name: move.name });
         names = addName(names, move.name, value);
       }
     }
@@ -113,19 +130,28 @@ export async function executeMoves(
   return { names, failures };
 }
 
+function timeoutOf(
+  condition: Condition,
+  context: CheckContext,
+): Omit<Extract<MoveFailure, { kind: "vain" }>, "index"> {
+  const error = commandErrorOf([condition.left, condition.right], context);
+  return { kind: "vain", condition, now: observedValue(condition, context), error };
+}
+
 /** Runs the commands that the value reads, and waits for them. */
-async function freshValueOf(
+async function withFreshOutputs(
   value: Value,
   context: () => CheckContext,
   session: MoveSession,
   mode: MoveMode,
-): Promise<PropertyValue> {
-  const outputs = new Map<string, string | undefined>();
-  const outputOf = (line: string): string | undefined => outputs.set(line, outputs.get(line)).get(line);
-  const known = valueOf(value, { ...context(), outputOf });
-  if (outputs.size === 0) return known;
-  for (const line of outputs.keys()) outputs.set(line, (await session.typeLine(line, mode)).printed);
-  return valueOf(value, { ...context(), outputOf });
+): Promise<CheckContext> {
+  const outputs = new Map<string, LineResult | undefined>();
+  const outputOf: CommandOutputLookup = (line) => outputs.set(line, outputs.get(line)).get(line);
+  const before = { ...context(), outputOf };
+  valueOf(value, before);
+  if (outputs.size === 0) return before;
+  for (const line of outputs.keys()) outputs.set(line, await session.typeLine(line, mode));
+  return { ...context(), outputOf };
 }
 
 /** Runs a stage action. Returns undefined on success. */

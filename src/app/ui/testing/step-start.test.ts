@@ -2,6 +2,7 @@
 import { expect, it, vi } from "vitest";
 import { undoAction } from "../core/actions/global-actions";
 import { parseCustomLesson } from "../learn/lessons/lesson-registry";
+import { openLessonFile } from "../learn/lessons/lesson-sources";
 import { openLesson, showLessonList, toStep } from "../learn/lessons/player";
 import { usePlayer } from "../learn/lessons/player-state";
 import "../learn/lessons/publish-board";
@@ -100,4 +101,31 @@ it("judges by output, points out wrong actions, and closes the panels for the ne
     pod: String(usePlayer.getState().names["pod"]),
   });
   expect(usePlayer.getState().mistake).toMatchObject({ key: "action", is: "crash", wanted: "hang" });
+});
+
+it("meets no goal on a failed command, also in a pipeline, unless it asks for the failure", async () => {
+  const goals = ["-o yaml does not print privileged", "-o name | wc -l is 0", "fails with NotFound"];
+  await open(
+    "lesson",
+    "## One",
+    block("check", ...goals.map((goal) => `- Goal \`kubectl get deployment api ${goal}\``)),
+  );
+  const verdicts = async (): Promise<readonly boolean[]> => {
+    await send({ t: "run-until", time: useCluster.getState().clock.time + 1_000_000 });
+    return usePlayer.getState().verdicts.map(({ met }) => met);
+  };
+  await expect.poll(verdicts, { timeout: 20_000 }).toEqual([false, false, true]);
+});
+
+it("refuses a dropped lesson with an unknown unit, and plays a stored one without meeting that goal", async () => {
+  const head = "---\nformat: 1\ntitle: Test\nminutes: 1\ncluster: { masters: 1, workers: 1 }\n---\n## One\n";
+  const file = head + block("check", "- Soon `within 40 sek web.wanted is 3`", "- Now `web.wanted is 3`");
+  openLessonFile("unit.md", file, 0, true);
+  expect(usePlayer.getState().faulty?.faults).toMatchObject([{ line: 9 }]);
+  openLessonFile("unit.md", file);
+  await expect
+    .poll(() => usePlayer.getState(), { timeout: 20_000 })
+    .toMatchObject({ faulty: null, ready: true, playing: { id: "unit", errors: [{ line: 9 }] } });
+  await send({ t: "run-until", time: useCluster.getState().clock.time + 1_000_000 });
+  await expect.poll(() => usePlayer.getState().verdicts.map(({ met }) => met)).toEqual([false, true]);
 });

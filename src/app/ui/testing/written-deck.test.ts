@@ -133,6 +133,23 @@ it("shows the errors of a slide that never parsed, and keeps a written deck in a
   expect(slide()).toMatchObject({ stepCount: 4, problems: undefined });
 });
 
+it("plays a slide whose deadline has an unknown unit, and never meets that condition", async () => {
+  const steps = block("steps", "- start", "- end `within 40 sek web.wanted is 4`");
+  const until = 'wait until kubectl get deployment api -o name | wc -l fails with "not found"';
+  put(
+    `${HEAD}## One\n${block("do", "scale web to 4", until, "wait 5 s")}${steps}## Two\ncluster: previous\n`,
+    "unit",
+  );
+  await presentDeck(0);
+  await showStepAt(1);
+  expect(currentScene()!.workloads["Deployment/default/web"]).toMatchObject({ want: 4 });
+  expect(slide().problems).toEqual([expect.stringMatching(/^Line 12: cannot parse .* at "40 sek"/)]);
+  expect(useSlideReview.getState().marks).toMatchObject([
+    { message: expect.stringContaining("does not hold") },
+  ]);
+  expect(listedDeck().slides[1]!.written.problems).toEqual([]);
+});
+
 it("plays the example in the manual", async () => {
   put(/^````markdown\n(.*?)^````$/ms.exec(readFileSync("docs/writing-decks.md", "utf8"))![1]!, "manual");
   expect(

@@ -131,7 +131,15 @@ export class TerminalManager {
         ended = true;
         this.#awaited.delete(id);
         const inFolders = folderLine && { inFolders: folderLine.end() };
-        reply({ code, cwd, unread, ...(code !== 0 && failure && { failure }), ...inFolders });
+        const { pipeCodes } = cluster.machines.terminals.session(session);
+        reply({
+          code,
+          cwd,
+          unread,
+          ...(pipeCodes && { pipeCodes }),
+          ...(code !== 0 && failure && { failure }),
+          ...inFolders,
+        });
       },
     });
     this.#events.push({ t: "started", session, id });

@@ -6,6 +6,8 @@ import type { RequestFailure } from "../../../shared/contracts/request-failure";
 /** The result of a terminal command. */
 export interface LineEnd {
   readonly code: number;
+  /** The codes of the last pipeline's earlier commands. */
+  readonly pipeCodes?: readonly number[];
   /** The working directory afterwards. */
   readonly cwd: string;
   /** Input lines that the command did not read, which go to the prompt. */

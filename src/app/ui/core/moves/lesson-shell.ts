@@ -15,6 +15,7 @@ const CACHE_TTL = 3_000_000;
 
 /** Output so far of the lesson's running command. */
 let printed = "";
+let stdout = "";
 let learnerOutput = "";
 /** Length of the output already echoed to the terminal. Undefined if the command is hidden. */
 let shown: number | undefined;
@@ -46,6 +47,7 @@ onTerminalEvent((news) => {
     };
   if (news.session === LESSON_SESSION) {
     if (news.t === "output") printed += news.text;
+    if (news.t === "output" && news.stream === "out") stdout += news.text;
     showUpTo(printed.lastIndexOf("\n") + 1);
   } else if (news.t === "started") learnerOutput = "";
   // Errors appear early, so the start of a long output is enough.
@@ -65,10 +67,11 @@ export function typeLine(line: string, mode: MoveMode = "hidden", isCheck = fals
   const isShown = mode === "shown";
   const typed = queue.then(async () => {
     printed = "";
+    stdout = "";
     isHidden = mode === "hidden";
     shown = isShown ? 0 : undefined;
     if (isShown) demonstrate({ t: "line", text: line.replace(/ \|\| true$/, "") });
-    const { code } = await send(
+    const { code, pipeCodes } = await send(
       {
         t: "shell",
         session: LESSON_SESSION,
@@ -80,13 +83,13 @@ export function typeLine(line: string, mode: MoveMode = "hidden", isCheck = fals
       isCheck ? "lesson" : originOf(mode),
     );
     showUpTo(printed.length);
-    return { code, printed };
+    return { code, pipeCodes, printed, stdout };
   });
   queue = typed.catch(() => undefined);
   return typed;
 }
 
-const outputCache = new Map<string, { text: string | undefined; at: number; isPending: boolean }>();
+const outputCache = new Map<string, { result: LineResult | undefined; at: number; isPending: boolean }>();
 
 export function clearOutputCache(): void {
   outputCache.clear();
@@ -95,15 +98,15 @@ export function clearOutputCache(): void {
 onSessionReset(clearOutputCache);
 
 /** Returns a command's cached output, and reruns it in the background if that is stale. */
-export function cachedOutputOf(line: string, time: number): string | undefined {
+export function cachedOutputOf(line: string, time: number): LineResult | undefined {
   const cached = outputCache.get(line);
   if (cached?.isPending || (cached !== undefined && time >= cached.at && time < cached.at + CACHE_TTL))
-    return cached.text;
-  const entry = { text: cached?.text, at: time, isPending: true };
+    return cached.result;
+  const entry = { result: cached?.result, at: time, isPending: true };
   outputCache.set(line, entry);
   void typeLine(line, "hidden", true)
-    .then((typed) => (entry.text = typed.printed))
+    .then((typed) => (entry.result = typed))
     .catch(() => undefined)
     .finally(() => (entry.isPending = false));
-  return entry.text;
+  return entry.result;
 }

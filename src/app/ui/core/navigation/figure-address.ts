@@ -133,7 +133,7 @@ function reject(parameter: string, value: string, problem: FigureProblem): never
 export function movesOf(parameter: string, text: string): readonly Move[] {
   const collector = new ProblemCollector();
   const moves = readMoves(text, 1, collector);
-  const [problem] = collector.problems;
+  const problem = collector.problems.find(({ isPlayable }) => !isPlayable);
   if (problem === undefined && moves.length > 0) return moves;
   return reject(parameter, text, {
     kind: "move",

@@ -122,8 +122,8 @@ export interface UiState {
   readonly ownsCamera: boolean;
   /** The camera position set by the user. */
   readonly camera: Camera | null;
-  /** A user-supplied lesson file that is waiting to be opened. */
-  readonly lesson: { readonly name: string; readonly content: string } | null;
+  /** A user-supplied lesson file that is waiting to be opened. A saved HTML file holds a carried one. */
+  readonly lesson: { readonly name: string; readonly content: string; readonly isCarried?: true } | null;
 }
 
 const MAX_TOASTS = 3;

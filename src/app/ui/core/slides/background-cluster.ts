@@ -46,7 +46,7 @@ export class BackgroundCluster {
   readonly #captions: CaptionView[] = [];
   #folded: IndexedScene | undefined;
   #clock: ClockView | undefined;
-  #line = { id: "", printed: "" };
+  #line = { id: "", printed: "", stdout: "" };
   /** Set while `open` waits. */
   #opening: OpeningMessage[] | undefined;
 
@@ -86,8 +86,11 @@ export class BackgroundCluster {
       history: ({ kept, entries }) => void this.history.splice(kept, Infinity, ...entries),
       terminal: (events) => {
         for (const event of events)
-          if (event.t === "started") this.#line = { id: event.id, printed: "" };
-          else if (event.t === "output" && event.id === this.#line.id) this.#line.printed += event.text;
+          if (event.t === "started") this.#line = { id: event.id, printed: "", stdout: "" };
+          else if (event.t === "output" && event.id === this.#line.id) {
+            this.#line.printed += event.text;
+            if (event.stream === "out") this.#line.stdout += event.text;
+          }
       },
       sandbox: {
         needsConsent: () => needsConsent,
@@ -150,7 +153,7 @@ export class BackgroundCluster {
   /** Advances time until the command exits. Interrupts one that waits for input, or runs without an end. */
   async typeLine(line: string, options: LineOptions): Promise<LineResult> {
     const { send } = this.client;
-    let code: number | undefined;
+    let end: Pick<LineResult, "code" | "pipeCodes"> | undefined;
     const request = {
       t: "shell",
       session: LESSON_SESSION,
@@ -160,11 +163,11 @@ export class BackgroundCluster {
       ...options,
     } as const;
     // If the request fails, so does the next one.
-    send(request).then((end) => (code = end.code), ignore);
+    send(request).then(({ code, pipeCodes }) => (end = { code, pipeCodes }), ignore);
     await send({ t: "pause", drain: LESSON_WAIT_TIMEOUT });
-    const { id, printed } = this.#line;
-    if (code !== undefined) return { code, printed };
+    const { id, printed, stdout } = this.#line;
+    if (end !== undefined) return { ...end, printed, stdout };
     await send({ t: "shell-input", id, input: { kind: "interrupt" } });
-    return { code: 1, printed: moveMessages().unfinished };
+    return { code: 1, printed: moveMessages().unfinished, stdout };
   }
 }

@@ -3,7 +3,7 @@ import type { SlideMoves, SlideScript } from "../../../lessons/deck/deck";
 import type { Move } from "../../../lessons/format/move";
 import type { Names } from "../../../lessons/judge/check-evaluator";
 import type { CaptionView, HistoryEntry } from "../../../worker/protocol/protocol";
-import type { MoveMode } from "../moves/lesson-shell";
+import type { LineResult, MoveMode } from "../moves/lesson-shell";
 import { runMoves, SECOND, type MoveFailure, type MoveSession, type MovesOutcome } from "../moves/moves";
 import type { Instant } from "../scene/recording";
 import type { BackgroundCluster } from "./background-cluster";
@@ -67,7 +67,7 @@ export async function pollUntil(
 function sessionOf(cluster: BackgroundCluster, isByUser: boolean): MoveSession {
   const origin = isByUser ? ({ byUser: true } as const) : {};
   const marksOf = (mode: MoveMode): { readonly setup?: true } => (mode === "setup" ? { setup: true } : {});
-  const outputs = new Map<string, string | undefined>();
+  const outputs = new Map<string, LineResult | undefined>();
   return {
     scene: () => cluster.scene,
     history: () => cluster.history,
@@ -85,8 +85,7 @@ function sessionOf(cluster: BackgroundCluster, isByUser: boolean): MoveSession {
       outputs.clear();
       reached();
       return pollUntil(cluster, timeout, async () => {
-        for (const line of outputs.keys())
-          outputs.set(line, (await cluster.typeLine(line, { hidden: true })).printed);
+        for (const line of outputs.keys()) outputs.set(line, await cluster.typeLine(line, { hidden: true }));
         return reached();
       });
     },

@@ -2,9 +2,9 @@
 import { Download, Link } from "lucide-react";
 import { useState, type ReactNode } from "react";
 import template from "../../../lessons/template.md?raw";
-import type { Condition } from "../../../lessons/format/condition";
+import { runsCommands, type Condition } from "../../../lessons/format/condition";
 import { suggestMissingName } from "../../../lessons/judge/read-property";
-import { holds, valueOf, withNames, type CheckContext } from "../../../lessons/judge/check-evaluator";
+import { holds, observedValue, withNames, type CheckContext } from "../../../lessons/judge/check-evaluator";
 import { attempt } from "../../core/actions/requests";
 import { Button } from "../../core/components/button";
 import { download, fileName } from "../../core/components/download";
@@ -16,8 +16,8 @@ import { Notice, Section } from "../panel/parts";
 import { lessonLink } from "./links";
 import { currentConditionContext, toStep } from "./player";
 import type { PlayerState } from "./player-state";
-import type { LessonEntry } from "./lesson-registry";
-import { formatConditionValue } from "./value";
+import type { LessonEntry, LessonFileError } from "./lesson-registry";
+import { formatCommandProblem, formatConditionValue } from "./value";
 import { useClipboardLink } from "./use-clipboard-link";
 import { lessonMessages } from "./messages";
 
@@ -40,15 +40,19 @@ function currentValueText(condition: Condition, sight: CheckContext): string {
     const near = suggestMissingName(value.subjects, name, sight);
     if (near !== undefined) return absent(name, near);
   }
-  return now(formatConditionValue(valueOf(left, sight), left) || nothing);
+  return (
+    formatCommandProblem(condition, sight) ||
+    now(formatConditionValue(observedValue(condition, sight), left) || nothing)
+  );
 }
 
-const goalOf = (condition: Condition, sight: CheckContext): ShownGoal => ({
-  state: holds(condition, sight) ? "met" : "missing",
+/** @param isPostponed the condition is not evaluated yet */
+const goalOf = (condition: Condition, sight: CheckContext, isPostponed: boolean): ShownGoal => ({
+  state: !isPostponed && holds(condition, sight) ? "met" : "missing",
   content: (
     <>
       <code>{withNames(condition.text, sight.names)}</code>
-      <small>{currentValueText(condition, sight)}</small>
+      <small>{isPostponed ? lessonMessages().begins : currentValueText(condition, sight)}</small>
     </>
   ),
 });
@@ -58,7 +62,7 @@ function Conditions({ shelved, step }: { readonly shelved: LessonEntry; readonly
   // Re-evaluate the conditions twice a second during playback.
   useCluster(({ clock, frame }) => (clock.playing ? Math.floor(performance.now() / 500) : frame));
   const sight = currentConditionContext();
-  const { place, begins } = lessonMessages();
+  const { place } = lessonMessages();
   const { steps } = shelved.lesson;
   return steps.map(({ title, checks }, i) => (
     <section key={i}>
@@ -74,7 +78,7 @@ function Conditions({ shelved, step }: { readonly shelved: LessonEntry; readonly
         // Run commands only for the current step. All steps would need too many.
         <Goals
           goals={checks.map(({ condition }) =>
-            goalOf(condition, i === step ? sight : { ...sight, outputOf: () => begins }),
+            goalOf(condition, sight, i !== step && [condition.left, condition.right].some(runsCommands)),
           )}
         />
       )}
@@ -121,23 +125,41 @@ export function AuthorTools({
   );
 }
 
+function ErrorList({ errors }: { readonly errors: readonly LessonFileError[] }): ReactNode {
+  return (
+    <ol className="list-decimal space-y-2.5 pl-[1.4em]">
+      {errors.map(({ line, message, row }, i) => (
+        <li key={i}>
+          {lessonMessages().problem(line)}
+          {message}
+          {row !== "" && <pre translate="no">{row}</pre>}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
 /** Lists all errors in a lesson file, so that they can be fixed in one pass. */
 export function LessonErrors({ faulty }: { readonly faulty: NonNullable<PlayerState["faulty"]> }): ReactNode {
-  const { strange, problem, dropAgain } = lessonMessages();
+  const { strange, dropAgain } = lessonMessages();
   return (
     <Notice className="lesson-faults border-bad! text-[0.9em]" role="alert">
       <h3>{strange(faulty.name, faulty.faults.length)}</h3>
-      <ol className="list-decimal space-y-2.5 pl-[1.4em]">
-        {faulty.faults.map(({ line, message, row }, i) => (
-          <li key={i}>
-            {problem(line)}
-            {message}
-            {row !== "" && <pre translate="no">{row}</pre>}
-          </li>
-        ))}
-      </ol>
+      <ErrorList errors={faulty.faults} />
       <p>{dropAgain}</p>
       <TemplateButton />
+    </Notice>
+  );
+}
+
+/** The errors of a stored or linked lesson that plays in spite of them. */
+export function PlayableErrors({ errors }: { readonly errors: readonly LessonFileError[] }): ReactNode {
+  const { hasErrors, neverMet } = lessonMessages();
+  return (
+    <Notice className="lesson-faults border-bad! text-[0.9em]" role="status">
+      <h3>{hasErrors(errors.length)}</h3>
+      <ErrorList errors={errors} />
+      <p>{neverMet}</p>
     </Notice>
   );
 }

@@ -9,7 +9,7 @@ import { textsOfUnit } from "../units/unit-texts";
 import { Panel, type HeadAction } from "../panel/panel";
 import { toCourse, toHomework } from "../panel/way-back";
 import { watchLessonSources } from "./lesson-sources";
-import { AuthorTools, LessonErrors } from "./author";
+import { AuthorTools, LessonErrors, PlayableErrors } from "./author";
 import { Pointers } from "./evidence/pointers";
 import { EndTitle, Incident } from "../incidents/written/written-incident";
 import { LessonList } from "./lesson-list";
@@ -89,6 +89,7 @@ export function LessonPanel(): ReactNode {
       {playing ? (
         <>
           {state.faulty && <LessonErrors faulty={state.faulty} />}
+          {!state.faulty && playing.errors && <PlayableErrors errors={playing.errors} />}
           {playing.lesson.kind === "incident" ? (
             <Incident key={state.questionId} state={state} />
           ) : (

@@ -25,6 +25,8 @@ export interface LessonEntry {
   readonly source?: string;
   /** The lesson's language, if it differs from the page's. */
   readonly lang?: string;
+  /** The errors in spite of which it plays. */
+  readonly errors?: readonly LessonFileError[];
 }
 
 const FILES = import.meta.glob<string>("../../../lessons/*-*.md", {
@@ -43,11 +45,13 @@ export interface LessonFileError {
   readonly row: string;
 }
 
-/** Parses a lesson file, or returns all of its errors. */
+/** Parses a lesson file, or returns all of its errors if it cannot play. */
 export function parseCustomLesson(name: string, source: string): LessonEntry | readonly LessonFileError[] {
   const reading = readLesson(source);
-  if (reading.ok) return { id: name.replace(/\.(?:md|markdown|txt)$/i, ""), lesson: reading.lesson, source };
-  return fileErrorsOf(source, reading.problems);
+  const id = name.replace(/\.(?:md|markdown|txt)$/i, "");
+  if (reading.ok) return { id, lesson: reading.lesson, source };
+  const errors = fileErrorsOf(source, reading.problems);
+  return reading.lesson ? { id, lesson: reading.lesson, source, errors } : errors;
 }
 
 export function fileErrorsOf(source: string, problems: readonly Problem[]): readonly LessonFileError[] {

@@ -51,15 +51,16 @@ function openCatalogFile(name: string, source: string): void {
   openIncident("", read.key);
 }
 
-/** Plays a lesson file or reports its errors. Reloading the current file keeps the position. */
-export function openLessonFile(name: string, source: string, step = 0): void {
+/**
+ * Plays a lesson file or reports its errors. Reloading the current file keeps the position.
+ * @param isDropped the user has the file, and can correct it, so any error refuses it
+ */
+export function openLessonFile(name: string, source: string, step = 0, isDropped = false): void {
   if (isLabFile(source)) return openLabFile(name, source);
   if (isCatalogFile(source)) return openCatalogFile(name, source);
   const found = parseCustomLesson(name, source);
-  if (!("lesson" in found)) {
-    rejectLessonFile(name, found);
-    return;
-  }
+  if (!("lesson" in found)) return rejectLessonFile(name, found);
+  if (isDropped && found.errors) return rejectLessonFile(name, found.errors);
   const { playing } = usePlayer.getState();
   const isSame = playing?.source !== undefined && playing.id === found.id;
   // An edited file may continue on the same cluster, with other code.
@@ -138,7 +139,7 @@ export function watchLessonSources(): () => void {
     const { lesson } = useUi.getState();
     if (lesson === null) return;
     setPendingLesson(null);
-    openLessonFile(lesson.name, lesson.content);
+    openLessonFile(lesson.name, lesson.content, 0, !lesson.isCarried);
   };
   const requested = lessonFromUrl();
   const entry = findLesson(requested?.id);

@@ -19,11 +19,11 @@ function failureText(failure: MoveFailure): string {
     case "failed":
       return `${failure.move}\n${failure.said.trim()}`;
     case "vain": {
-      const { condition, now } = failure;
+      const { condition, now, error } = failure;
       return lessonMessages().vain(
         condition.text,
         LESSON_WAIT_TIMEOUT / SECOND / 60,
-        formatConditionValue(now, condition.left),
+        error ?? formatConditionValue(now, condition.left),
       );
     }
     case "nameless":

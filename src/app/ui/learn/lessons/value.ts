@@ -1,7 +1,14 @@
 /** Formats the current values shown beside a lesson's conditions. */
 import { runsCommands, type Condition, type Value } from "../../../lessons/format/condition";
 import type { PropertyValue } from "../../../lessons/judge/read-property";
-import { holds, valueOf, type CheckContext } from "../../../lessons/judge/check-evaluator";
+import {
+  commandErrorOf,
+  holds,
+  observedValue,
+  valueOf,
+  type CheckContext,
+} from "../../../lessons/judge/check-evaluator";
+import { shorten } from "../../../../shared/text/shorten";
 import { lessonMessages } from "./messages";
 
 /** These have no value that would show progress. */
@@ -23,6 +30,18 @@ export function formatConditionValue(value: PropertyValue, of: Value): string {
   // `users.ok` is the only percentage.
   const unit = of.kind === "read" && of.property === "ok" ? " %" : "";
   return String(value).trim().slice(0, 40) + unit;
+}
+
+const MAX_ERROR_CHARS = 200;
+
+/** The reason why a condition's command gives it no value, or "". */
+export function formatCommandProblem(condition: Condition, sight: CheckContext): string {
+  const { left, right } = condition;
+  if (![left, right].some(runsCommands) || holds(condition, sight)) return "";
+  const { commandFailed, noOutput } = lessonMessages();
+  const error = commandErrorOf([left, right], sight);
+  if (error !== undefined) return commandFailed(shorten(error, MAX_ERROR_CHARS));
+  return left.kind === "line" && observedValue(condition, sight) === "" ? noOutput : "";
 }
 
 /** The current value, or "" if the condition holds or the value adds nothing to "not yet". */

@@ -9,7 +9,7 @@ import { isGoalHidden } from "./goal-visibility";
 import { Notes } from "./notes";
 import { usePlayer } from "./player-state";
 import { allLessons } from "./lesson-registry";
-import { formatConditionProgress } from "./value";
+import { formatCommandProblem, formatConditionProgress } from "./value";
 import { Work } from "./work";
 
 vi.mock("../../core/session/session-startup", () => ({
@@ -33,7 +33,12 @@ const scene = {
   hosts: { "worker-1": { name: "worker-1", powered: true } },
   traffic: { okShare: 0.853 },
 };
-const sight = { begin: scene, scene, names: {}, outputOf: () => "no" } as unknown as CheckContext;
+const sight = {
+  begin: scene,
+  scene,
+  names: {},
+  outputOf: () => ({ code: 1, printed: "no", stdout: "no" }),
+} as unknown as CheckContext;
 
 it.each([
   ["web.ready is 9", "8"],
@@ -48,6 +53,17 @@ it.each([
   ["kubectl auth can-i list pods prints yes", ""],
 ])("shows progress only where it is informative: %s", (text, expected) => {
   expect(formatConditionProgress(readCondition(text, 1, new ProblemCollector()) as Condition, sight)).toBe(
+    expected,
+  );
+});
+
+it.each([
+  ["kubectl get pod a prints Running", 1, "NotFound", "The check's command failed: NotFound"],
+  ["kubectl get pod a prints Running", 0, "", "The value is missing: the check's command printed nothing."],
+  ["kubectl get pod a fails", 1, "NotFound", ""],
+])("tells why %s is not met, for the code %d", (text, code, printed, expected) => {
+  const condition = readCondition(text, 1, new ProblemCollector()) as Condition;
+  expect(formatCommandProblem(condition, { ...sight, outputOf: () => ({ code, printed, stdout: "" }) })).toBe(
     expected,
   );
 });

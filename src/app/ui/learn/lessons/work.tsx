@@ -22,7 +22,7 @@ import { pauseFastForward } from "./fast-forward";
 import { fastForwardStep, resumeWork, showMe, currentConditionContext } from "./player";
 import { revealHint, type PlayerState } from "./player-state";
 import { LessonText } from "./lesson-text";
-import { formatConditionProgress } from "./value";
+import { formatCommandProblem, formatConditionProgress } from "./value";
 import { withUnbrokenUnits } from "../../../i18n/units";
 import { lessonMessages } from "./messages";
 
@@ -74,6 +74,7 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
     const lost = verdict?.lost === true;
     const isOverdue = state.mistake?.key === "overdue" && state.mistake.goal === i;
     const value = sight && verdict && !verdict.met ? formatConditionProgress(condition, sight) : "";
+    const problem = sight && counts && verdict?.met === false ? formatCommandProblem(condition, sight) : "";
     const hold = condition.when.kind === "for" && verdict?.heldSince !== undefined && !verdict.met && (
       <HoldProgress since={verdict.heldSince} seconds={condition.when.seconds} />
     );
@@ -85,6 +86,7 @@ export function Checks({ step, state }: { readonly step: Step; readonly state: P
         <>
           <LessonText text={text} />
           {value !== "" && <small>{withUnbrokenUnits(now(value))}</small>}
+          {problem !== "" && <small className="wrap-anywhere">{problem}</small>}
           {hold}
         </>
       ),

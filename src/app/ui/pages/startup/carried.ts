@@ -15,7 +15,7 @@ import { listOf } from "../../core/persistence/path-list";
 import { showRequestedViews } from "../../core/persistence/startup";
 import { trackWork } from "../../core/scheduling/pending-work";
 import { coverStageDuring } from "../../core/session/startup-progress";
-import { toast } from "../../core/settings/ui-store";
+import { setPendingLesson, toast } from "../../core/settings/ui-store";
 import { progressLoaded, useProgress } from "../../core/progress/progress-store";
 import { bytesOfAddress } from "../../teach/deck/images/data-address";
 import { isImageAddress, itemsOf, itemsToOpen, type CarriedItem } from "./carried-items";
@@ -46,8 +46,9 @@ async function addDeck({ file, beside }: CarriedItem): Promise<void> {
 
 async function openLesson(file: TextFile): Promise<void> {
   await progressLoaded;
-  if (useProgress.getState().place?.source === file.content) requestLesson("continue");
-  else await openPicked([await toPicked(file)]);
+  if (useProgress.getState().place?.source === file.content) return requestLesson("continue");
+  openLayer({ name: "lesson" });
+  setPendingLesson({ name: baseName(file.name), content: file.content, isCarried: true });
 }
 
 async function open(item: CarriedItem): Promise<void> {

@@ -19,12 +19,12 @@ const moments = new WeakMap<DeckSlide, DeckMoment>();
 const runs = new Map<string, ScriptRun>();
 const keys = new WeakMap<DeckSlide, string>();
 
-const sessionLineOf = ({ session, problems }: WrittenSlide): string | undefined =>
-  problems.length > 0 ? undefined : session;
+const sessionLineOf = ({ session, isBroken }: WrittenSlide): string | undefined =>
+  isBroken ? undefined : session;
 
 /** The moves of a slide with errors may be incomplete, so none is run. */
-const scriptOf = ({ script, problems }: WrittenSlide): SlideScript =>
-  problems.length > 0 ? { cluster: script.cluster, earlier: [], setup: [], played: [] } : script;
+const scriptOf = ({ script, isBroken }: WrittenSlide): SlideScript =>
+  isBroken ? { cluster: script.cluster, earlier: [], setup: [], played: [] } : script;
 
 const runKeyOf = ({ presented, origin }: DeckSlide): string => JSON.stringify([scriptOf(presented), origin]);
 

@@ -27,9 +27,9 @@ function hasVariable(texts: readonly unknown[], { script }: WrittenSlide): boole
 
 /** The number of steps that need no run. A variable's value and a question's place depend on it. */
 export function textStepCount(slide: WrittenSlide): number {
-  const { title, body, steps, question, session, problems } = slide;
+  const { title, body, steps, question, session, isBroken } = slide;
   if (session !== undefined || hasVariable([title, question], slide)) return 0;
-  if (body || problems.length > 0) return Infinity;
+  if (body || isBroken) return Infinity;
   const firstOther = steps.findIndex((step) => !step.body || hasVariable([step.body, step.text], slide));
   const texts = question ? [] : steps.slice(0, firstOther < 0 ? undefined : firstOther);
   return texts.reduce((sum, step) => sum + 1 + (step.body ? revealedParts(step.body).length : 0), 0);

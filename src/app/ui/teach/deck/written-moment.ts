@@ -29,7 +29,10 @@ const MAX_REASON_LENGTH = 100;
 
 export function failureMessage(failure: MoveFailure): string {
   const words = moveMessages();
-  if (failure.kind === "vain") return words.timedOut(failure.condition.text);
+  if (failure.kind === "vain")
+    return [words.timedOut(failure.condition.text), failure.error?.slice(0, MAX_REASON_LENGTH)]
+      .filter(Boolean)
+      .join(" ");
   if (failure.kind === "nameless") return words.noValue(failure.name);
   const reason = failure.said.trim();
   const end =
@@ -174,7 +177,7 @@ export function writtenMoment(slide: WrittenSlide, history: SlideHistory): Momen
     problems: problems.length > 0 ? problems : undefined,
     isSkipped: slide.isSkipped || undefined,
   };
-  if (body || slide.problems.length > 0)
+  if (body || slide.isBroken)
     return { ...common, time: end.time, view: viewOf({}), body: body ?? { markdown: "", isTitle: false } };
   const [opening, ...rest] = steps;
   const { time, done } = opening?.at.kind === "end" ? end : start;
