@@ -86,6 +86,7 @@ test("keeps three moments, presents them after a reload, and finds the second un
   await page.getByRole("button", { name: "Exit", exact: true }).click();
   await expect(bar).toHaveCount(0);
   expect(await hash(page)).toBe(own);
+  await expect(page).not.toHaveURL(/deck=|slide=/);
 });
 
 test("keeps an action with its steps, and continues them after another action", async ({ page }) => {
@@ -106,6 +107,8 @@ test("keeps an action with its steps, and continues them after another action", 
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
   await expect(caption).toContainText("lost power");
   await page.keyboard.press("PageDown");
+  await expect(caption).toContainText("The Deployment controller scales");
+  await page.reload();
   await expect(caption).toContainText("The Deployment controller scales");
 });
 
@@ -139,6 +142,12 @@ test("edits a copy of the lecture beside its slide, and keeps the cursor through
   expect(await layoutProblems(page, "[data-deck]")).toEqual([]);
   await rows.nth(2).getByRole("button", { name: "Delete" }).click();
   expect(await saved()).toBe(reworded);
+  await expect(page.getByRole("combobox", { name: "Choose a deck" }).locator(":checked")).toHaveText(
+    "Kubernetes architecture (copy)",
+  );
+  await page.locator("[data-deck]").getByRole("button", { name: "Export…" }).click();
+  await page.evaluate(() => window.kubarium.deck.show(0));
+  await expect(page.locator("[data-export]")).toBeVisible();
 });
 
 test("reopens a dropped file at the presented slide, and lists its errors by line @soak", async ({
@@ -166,6 +175,8 @@ test("reopens a dropped file at the presented slide, and lists its errors by lin
   await drop("- Corrected");
   await expect(page.locator("[data-slide] main")).toContainText("Corrected");
   await expect(page.locator("[data-deck]")).toHaveCount(0);
+  await page.reload();
+  await expect(page.locator("[data-slide] main")).toContainText("Corrected");
 });
 
 test("jumps by number and from the overview, and restores a slide's step", async ({ page }) => {

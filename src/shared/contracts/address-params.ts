@@ -8,6 +8,7 @@ const OPENING_PARAMS = [
   "console",
   "controller",
   "controlPlane",
+  "deck",
   "figure",
   "files",
   "incident",

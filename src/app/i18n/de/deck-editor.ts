@@ -27,6 +27,16 @@ export const deckEditor: DeckEditorMessages = {
     `${slides} ${slides === 1 ? "Folie" : "Folien"}${minutes > 0 ? `, ${rounded(minutes)} min` : ""}`,
   planned: (from, to) => `${rounded(from)}–${rounded(to)} min`,
   hasErrors: "Enthält Fehler",
+  hasWarnings: "Enthält Warnungen",
+  start: {
+    continues: (title) => `Diese Folie setzt den Cluster von „${title}“ fort.`,
+    replaced: (now, before) =>
+      `Diese Folie setzt jetzt den Cluster von „${now}“ fort, statt den von „${before}“.`,
+    edited: (title) =>
+      `Diese Folie setzt den Cluster von „${title}“ fort, der sich geändert hat. Öffne sie, um ihre Schritte zu prüfen.`,
+    restore: "Zurückändern",
+    accept: "Änderung behalten",
+  },
   slideKinds: { text: "Textfolie", cluster: "Clusterfolie" },
   addSlide: { text: "Textfolie hinzufügen", cluster: "Clusterfolie hinzufügen" },
   up: "Nach oben",
@@ -36,8 +46,6 @@ export const deckEditor: DeckEditorMessages = {
   delete: "Löschen",
   deleted: (title) => `Gelöscht: „${title}“`,
   replaced: (title) => `Ersetzt: „${title}“`,
-  lostCaptions: (count) =>
-    `Mit ihren Schritten ${count === 1 ? "wurde 1 eigener Text" : `wurden ${count} eigene Texte`} entfernt.`,
   undo: "Rückgängig",
   editor: {
     frontMatter: "Einstellungen",

@@ -13,6 +13,12 @@ export const deck: DeckMessages = {
   opening: "Die Folie wird geöffnet",
   fromScript: "Geöffnete Präsentation",
   fromOtherTab: (title) => `${title} (aus einem anderen Tab)`,
+  copyOf: (title) => `${title} (Kopie)`,
+  version: (fileName, number) => `${fileName} (frühere Version ${number})`,
+  losesCaptions: (title, count) =>
+    `Das entfernt ${count === 1 ? "1 eigenen Text" : `${count} eigene Texte`} von „${title}“. Fortfahren?`,
+  notHere: "Dieser Browser hat die Präsentation nicht, die die Adresse nennt",
+  notHereHint: "Ziehe ihre Datei auf die Seite, um sie zu zeigen.",
   position: (position, count) => `${position} von ${count}`,
   readPast:
     "Der Cluster lief während des Befehls weiter, also kann die Ausgabe einen späteren Schritt zeigen.",

@@ -126,7 +126,11 @@ export const formatProblems: FormatProblemMessages = {
   "no-previous": () =>
     "es gibt keine frühere Folie, deren Cluster „previous“ fortsetzen kann; " +
     "Textfolien und festgehaltene Folien haben keinen",
-  "broken-previous": () => "die Folie, die diese fortsetzt, hat einen Fehler; korrigiere ihn zuerst",
+  "no-such-slide": ({ title }) =>
+    `diese Folie setzt den Cluster von „${title}“ fort, doch keine Folie über ihr hat diesen Titel; ` +
+    "stelle jene Folie wieder her, korrigiere den Titel, oder schreibe: cluster: previous",
+  "broken-previous": ({ title }) =>
+    `die fortgesetzte Folie „${title}“ hat einen Fehler; korrigiere ihn zuerst`,
   "second-front-matter": () =>
     "diese Einstellungen wirken hier nicht; verschiebe sie an den Anfang der Datei",
   "long-chain": ({ most: max }) =>

@@ -26,6 +26,16 @@ export const deckEditor = {
     `${slides} ${slides === 1 ? "slide" : "slides"}${minutes > 0 ? `, ${rounded(minutes)} min` : ""}`,
   planned: (from: number, to: number) => `${rounded(from)}–${rounded(to)} min`,
   hasErrors: "Has errors",
+  hasWarnings: "Has warnings",
+  start: {
+    continues: (title: string) => `This slide continues the cluster of “${title}”.`,
+    replaced: (now: string, before: string) =>
+      `This slide now continues the cluster of “${now}” instead of “${before}”.`,
+    edited: (title: string) =>
+      `This slide continues the cluster of “${title}”, which has changed. Open it to check its steps.`,
+    restore: "Change it back",
+    accept: "Keep the change",
+  },
   slideKinds: { text: "Text slide", cluster: "Cluster slide" },
   addSlide: { text: "Add a text slide", cluster: "Add a cluster slide" },
   up: "Move up",
@@ -35,8 +45,6 @@ export const deckEditor = {
   delete: "Delete",
   deleted: (title: string) => `Deleted “${title}”`,
   replaced: (title: string) => `Replaced “${title}”`,
-  lostCaptions: (count: number): string =>
-    `${count === 1 ? "1 written caption was" : `${count} written captions were`} removed with its steps.`,
   undo: "Undo",
   editor: {
     frontMatter: "Deck settings",

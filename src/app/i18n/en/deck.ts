@@ -13,6 +13,12 @@ export const deck = {
   opening: "Opening the slide",
   fromScript: "Opened deck",
   fromOtherTab: (title: string) => `${title} (from another tab)`,
+  copyOf: (title: string) => `${title} (copy)`,
+  version: (fileName: string, number: number) => `${fileName} (earlier version ${number})`,
+  losesCaptions: (title: string, count: number) =>
+    `This removes ${count === 1 ? "1 caption" : `${count} captions`} that you wrote on “${title}”. Continue?`,
+  notHere: "This browser does not have the deck that the address names",
+  notHereHint: "Drop the deck's file on the page to present it.",
   position: (position: number, count: number) => `${position} of ${count}`,
   readPast: "The cluster went on while the command ran, so its output can show a later step.",
   skipped: "skipped",

@@ -122,7 +122,11 @@ export const formatProblems: FormatProblemMessages = {
     `a kept slide has its cluster and moves in its "session" block; remove that block or "${block}"`,
   "no-previous": () =>
     'there is no earlier slide whose cluster "previous" can continue; a text slide or a kept slide has none',
-  "broken-previous": () => "the slide that this one continues has an error; correct that first",
+  "no-such-slide": ({ title }) =>
+    `this slide continues the cluster of "${title}", but no slide above it has that title; ` +
+    "restore that slide, correct the title, or write: cluster: previous",
+  "broken-previous": ({ title }) =>
+    `the slide that this one continues, "${title}", has an error; correct that first`,
   "second-front-matter": () => "these settings have no effect here; move them to the top of the file",
   "long-chain": ({ most: max }) => `at most ${max} slides can share a cluster; give this one its own setup`,
   "unknown-instant": ({ text, near }) =>

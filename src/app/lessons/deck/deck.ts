@@ -73,6 +73,15 @@ export interface SlideScript extends SlideMoves {
   readonly earlier: readonly SlideMoves[];
 }
 
+/** The earlier slide whose cluster a slide continues. */
+export interface Continuation {
+  readonly index: number;
+  /** The line that chooses it, in the slide's text, from 0. */
+  readonly row: number;
+  /** The line has that slide's title instead of `previous`. */
+  readonly isNamed: boolean;
+}
+
 /** The heights of an article's figure (px): in a wide window, and on a phone. */
 export type FigureHeight = Readonly<Record<"wide" | "stacked", number>>;
 
@@ -99,6 +108,7 @@ export interface WrittenSlide {
   /** The line of a kept slide's `session` block, which replaces its script. */
   readonly session: string | undefined;
   readonly script: SlideScript;
+  readonly continues?: Continuation | undefined;
   /** Each move's line in the slide's text, from 0. */
   readonly moveRows: Readonly<Record<keyof SlideMoves, readonly number[]>>;
   readonly picture: WrittenPicture;

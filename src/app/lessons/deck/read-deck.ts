@@ -103,7 +103,7 @@ export function readDeck(file: string, captionKeys: readonly string[]): WrittenD
       cluster,
       captionKeys,
       findings: own,
-      previous: slides.findLast(({ body }) => !body),
+      earlierSlides: slides,
       original: (line) => rows[line - 1] ?? "",
     });
     const problems = [...within(first, last), ...own.problems].toSorted(byLine);

@@ -1,5 +1,6 @@
 /** Parses one section of a deck. */
 import { DECK_LIMITS, type SlideBody, type SlideQuestion } from "../../../shared/contracts/slides";
+import { normalizeCode } from "../../../shared/text/typography";
 import type { ClusterConfig } from "../../worker/protocol/protocol";
 import { readClusterBlock } from "../format/front-matter";
 import { readMoves, readMovesByLine, type Move } from "../format/move";
@@ -14,8 +15,7 @@ import { readSteps, type StepContext } from "./read-steps";
 export interface SlideContext extends StepContext {
   /** The deck's own. */
   readonly cluster: ClusterConfig;
-  /** The last slide before this one that is no text slide. */
-  readonly previous: Pick<WrittenSlide, "script" | "session" | "isBroken"> | undefined;
+  readonly earlierSlides: readonly WrittenSlide[];
 }
 
 /** Each slide of a chain runs the moves of all earlier ones. */
@@ -68,24 +68,42 @@ function buttonsOf(block: Part, findings: ProblemCollector): WrittenSlide["butto
   });
 }
 
-function startOf(choice: Part | undefined, context: SlideContext): Pick<SlideScript, "cluster" | "earlier"> {
-  const { findings, cluster, previous } = context;
-  if (!choice) return { cluster, earlier: [] };
-  if (choice.text.trim() !== "previous") {
-    if (choice.text.includes(":") || choice.text.trim() === "")
-      return { cluster: readClusterBlock(choice.text, choice.line, findings), earlier: [] };
-    findings.add(choice.line, "wrong-field", {
-      field: "cluster",
-      takes: "previous, { masters: 1, workers: 2 }",
-    });
-  } else if (!previous || previous.session !== undefined) findings.add(choice.line, "no-previous", {});
-  else if (previous.isBroken) findings.add(choice.line, "broken-previous", {});
-  else if (previous.script.earlier.length + 2 > MAX_CHAIN)
-    findings.add(choice.line, "long-chain", { most: MAX_CHAIN });
-  else {
-    const { earlier, setup, played } = previous.script;
-    return { cluster: previous.script.cluster, earlier: [...earlier, { setup, played }] };
+type Start = Pick<SlideScript, "cluster" | "earlier"> & Pick<WrittenSlide, "continues">;
+
+/** @param title of the slide to continue; by default the last one that is no text slide */
+function continuedStart({ text, line }: Part, title: string | undefined, context: SlideContext): Start {
+  const { findings, cluster, earlierSlides, first } = context;
+  const plain = (words: string): string => normalizeCode(words).trim();
+  const index = earlierSlides.findLastIndex(
+    (slide) => !slide.body && (title === undefined || plain(slide.title) === plain(title)),
+  );
+  const source = earlierSlides[index];
+  if (!source || source.session !== undefined) {
+    if (title === undefined) findings.add(line, "no-previous", {});
+    else findings.add(line, "no-such-slide", { title });
+    return { cluster, earlier: [] };
   }
+  const row = line - first + text.split("\n").findIndex((one) => one.trim() !== "");
+  const continues = { index, row, isNamed: title !== undefined };
+  const { earlier, setup, played } = source.script;
+  if (source.isBroken) findings.add(line, "broken-previous", { title: source.title });
+  else if (earlier.length + 2 > MAX_CHAIN) findings.add(line, "long-chain", { most: MAX_CHAIN });
+  else return { cluster: source.script.cluster, earlier: [...earlier, { setup, played }], continues };
+  return { cluster, earlier: [], continues };
+}
+
+function startOf(choice: Part | undefined, context: SlideContext): Start {
+  const { findings, cluster } = context;
+  if (!choice) return { cluster, earlier: [] };
+  const value = choice.text.trim();
+  const title = /^from +(\S.*)$/.exec(value)?.[1];
+  if (value === "previous" || title !== undefined) return continuedStart(choice, title, context);
+  if (value.includes(":") || value === "")
+    return { cluster: readClusterBlock(choice.text, choice.line, findings), earlier: [] };
+  findings.add(choice.line, "wrong-field", {
+    field: "cluster",
+    takes: "previous, from TITLE, { masters: 1, workers: 2 }",
+  });
   return { cluster, earlier: [] };
 }
 
@@ -93,14 +111,15 @@ function scriptOf(
   blocks: ReadonlyMap<string, Part>,
   choice: Part | undefined,
   context: SlideContext,
-): Pick<WrittenSlide, "script" | "moveRows"> {
+): Pick<WrittenSlide, "script" | "moveRows" | "continues"> {
   const { findings, first } = context;
   const movesOf = (block: Part | undefined): ReadonlyMap<number, Move> =>
     readMovesByLine(block?.text ?? "", block?.line ?? 0, findings);
   const rowsOf = (moves: ReadonlyMap<number, Move>): number[] =>
     Array.from(moves.keys(), (line) => line - first);
   const [before, during] = [movesOf(blocks.get("setup")), movesOf(blocks.get("do"))];
-  const script = { ...startOf(choice, context), setup: [...before.values()], played: [...during.values()] };
+  const { continues, ...start } = startOf(choice, context);
+  const script = { ...start, setup: [...before.values()], played: [...during.values()] };
   const moves = [...script.earlier, script].flatMap(({ setup, played }) => [...setup, ...played]);
   const seconds = moves.reduce((sum, move) => sum + (move.kind === "wait" ? move.seconds : 0), 0);
   if (seconds >= MAX_DAYS * 24 * 3600)
@@ -108,7 +127,7 @@ function scriptOf(
       what: "days",
       most: MAX_DAYS,
     });
-  return { script, moveRows: { setup: rowsOf(before), played: rowsOf(during) } };
+  return { script, continues, moveRows: { setup: rowsOf(before), played: rowsOf(during) } };
 }
 
 /** The text after a question may explain its answer, so only the handout has it. */

@@ -90,7 +90,8 @@ export interface Problems {
   readonly "repeated-block": { readonly block: string };
   readonly "beside-session": { readonly block: string };
   readonly "no-previous": object;
-  readonly "broken-previous": object;
+  readonly "no-such-slide": { readonly title: string };
+  readonly "broken-previous": { readonly title: string };
   readonly "second-front-matter": object;
   readonly "long-chain": { readonly most: number };
   readonly "unknown-instant": { readonly text: string; readonly near: string };

@@ -12,6 +12,7 @@ import { leaveDeck, presentDeck, showStepAt } from "../teach/deck/presentation";
 import { usePresentation } from "../teach/deck/presentation-store";
 import { loadMoment, momentsOf } from "../teach/deck/slide-moments";
 import { useSlideReview } from "../teach/deck/slide-review";
+import { faultOf } from "../teach/deck-editor/slide-faults";
 import { addLectureToDeckList } from "../teach/lecture/load";
 import { DEFAULT_LECTURE } from "../../lessons/units/lectures";
 
@@ -78,6 +79,11 @@ it("replays changed moves, and reports those that fail on their slide", async ()
     expect.stringContaining("worker-9"),
   ]);
   await expect.poll(() => useSlideReview.getState().marks.map(({ row }) => row)).toEqual([19, 20]);
+  await presentDeck(0);
+  expect(listedDeck().slides.map((one) => faultOf(listedDeck(), one))).toEqual([
+    undefined,
+    { isError: true, message: expect.stringContaining("does not end") },
+  ]);
 });
 
 it("runs until the story ends, continues a cluster, and finds the instant of a condition", async () => {

@@ -18,6 +18,7 @@ export function addressWith(fragment: string): string {
     "inside",
     "view",
     "lecture",
+    "deck",
     "slide",
     "files",
     "lab",

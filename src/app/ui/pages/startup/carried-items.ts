@@ -52,7 +52,7 @@ export function itemsToOpen(
 ): readonly CarriedItem[] {
   const { searchParams, hash } = address;
   if (
-    ["lesson", "assign", "lab", "incident", "lecture"].some((name) => searchParams.has(name)) ||
+    ["lesson", "assign", "lab", "incident", "lecture", "deck"].some((name) => searchParams.has(name)) ||
     hasLesson(hash) ||
     hasSession(hash)
   )

@@ -86,7 +86,7 @@ export function startFirstSession(languageLoaded: Promise<unknown>): void {
   const isDefault = !isLinked && !bringsCluster();
   openCarriedFiles();
   useCluster.subscribe(syncBuildAddress);
-  if (isDefault && new URLSearchParams(pageLocation().search).has("lecture"))
+  if (isDefault && ["lecture", "deck"].some((name) => currentAddress().searchParams.has(name)))
     return attempt(text.top.present, coverStageDuring(holdKeysDuring(startLecture(languageLoaded))));
   const problem = isDefault ? controlPlaneProblem(pageLocation().search) : undefined;
   // The language has loaded once the stage is ready.

@@ -119,6 +119,7 @@ export function DeckButtons({ deck }: { readonly deck: Deck }): ReactNode {
       title: words.name,
       type: "text",
       value: nameOf(deck),
+      outlastsSession: true,
       submit(title) {
         closeLayer("prompt");
         if (title.trim() !== "") void renameDeck(deck.id, title.trim());

@@ -43,10 +43,7 @@ function UndoNote(): ReactNode {
     <div className="flex flex-none items-center justify-between gap-2 px-2.5 not-empty:pt-1.5" role="status">
       {last && (
         <>
-          <span className="line-clamp-2">
-            {words[last.kind](last.title)}
-            {last.lostCaptions > 0 && `. ${words.lostCaptions(last.lostCaptions)}`}
-          </span>
+          <span className="line-clamp-2">{words[last.kind](last.title)}</span>
           <Button ref={button} onClick={() => attempt(words.undo, undoEdit())}>
             {words.undo}
           </Button>

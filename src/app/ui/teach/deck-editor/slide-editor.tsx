@@ -27,6 +27,7 @@ import {
 } from "./edited-part";
 import { withSteps } from "./insert-steps";
 import type { LineMark } from "./language";
+import { changeText, useFaults } from "./slide-faults";
 
 const MarkdownEditor = lazyComponent(() => import("./markdown-editor").then((m) => m.MarkdownEditor));
 
@@ -74,7 +75,9 @@ function useStageFollowing(cursor: { readonly line: number } | undefined): void 
   }, [cursor]);
 }
 
-function useMarks({ problems, slides, images, imageReferences }: Deck): readonly LineMark[] {
+function useMarks(deck: Deck): readonly LineMark[] {
+  const { problems, slides, images, imageReferences } = deck;
+  const faults = useFaults(deck);
   const { slideId, marks } = useSlideReview();
   return useMemo(() => {
     const errors = [...problems, ...slides.flatMap(({ written }) => written.problems)].slice(0, MAX_MARKS);
@@ -83,6 +86,11 @@ function useMarks({ problems, slides, images, imageReferences }: Deck): readonly
     const warnings = reviewed?.problems.length === 0 ? marks : [];
     return [
       ...errors.map((problem) => ({ line: problem.line, message: problemText(problem), isError: true })),
+      ...slides.flatMap(({ written: { lines, continues } }, index) => {
+        const change = faults[index]?.change;
+        const line = lines.first + (continues?.row ?? 0);
+        return change ? { line, message: changeText(change), isError: false } : [];
+      }),
       ...warnings.map(({ row, message }) => ({
         line: (reviewed?.lines.first ?? 1) + row,
         message,
@@ -95,7 +103,7 @@ function useMarks({ problems, slides, images, imageReferences }: Deck): readonly
         })
         .slice(0, MAX_MARKS),
     ].toSorted((a, b) => a.line - b.line);
-  }, [problems, slides, images, imageReferences, slideId, marks]);
+  }, [problems, slides, images, imageReferences, slideId, marks, faults]);
 }
 
 function InsertSteps({ deck, index }: { readonly deck: Deck; readonly index: number }): ReactNode {

@@ -1,6 +1,6 @@
 /** Lists a deck's slides with their planned times, and orders, adds and deletes those of a personal deck. */
 import { clsx } from "clsx";
-import { ArrowDown, ArrowUp, CircleAlert, ListX, Plus, Replace, Trash2 } from "lucide-react";
+import { ArrowDown, ArrowUp, ListX, Plus, Replace, Trash2 } from "lucide-react";
 import { useEffect, useRef, useState, type DragEvent, type KeyboardEvent, type ReactNode } from "react";
 import { deckMessages } from "../../../i18n/deck";
 import { deckEditorMessages } from "../../../i18n/deck-editor";
@@ -9,13 +9,15 @@ import { Button } from "../../core/components/button";
 import { listedDeck, type Deck, type DeckSlide } from "../deck/deck-list";
 import { removeSteps, replaceWithDisplayed } from "../deck/commands";
 import { hasSteps } from "../deck/kept-slide";
-import { addSlide, deleteSlide, reorderSlide } from "../deck/own-decks";
+import { addSlide, deleteSlide, reorderSlide, unusedTitle } from "../deck/own-decks";
 import { leaveDeck } from "../deck/presentation";
 import { usePresentation } from "../deck/presentation-store";
 import { loadMoment } from "../deck/slide-moments";
 import { minutesOf } from "../deck/speaker-cue";
 import { editSlideAt, useEditedPart } from "./edited-part";
+import { FaultMarker, FaultNote } from "./fault-note";
 import { showSlideAt } from "./slide-editor";
+import { useFaults, type SlideFault } from "./slide-faults";
 import { SlideThumbnail } from "./slide-thumbnail";
 
 const DRAG_TYPE = "application/x-kubarium-moment";
@@ -33,6 +35,7 @@ interface RowProps extends ListProps {
   readonly index: number;
   /** The minutes that are planned before this slide. */
   readonly start: number;
+  readonly fault: SlideFault | undefined;
 }
 
 /** True for a kept slide that has steps, which only its session records. */
@@ -84,18 +87,9 @@ function Tools({ deck, slide, index, plays }: RowProps & { readonly plays: boole
   );
 }
 
-const ErrorMarker = (): ReactNode => (
-  <CircleAlert
-    role="img"
-    aria-label={deckEditorMessages().hasErrors}
-    size={14}
-    className="mt-0.5 flex-none text-bad"
-  />
-);
-
 function SlideRow(props: RowProps): ReactNode {
-  const { deck, slide, index, start, onChosen } = props;
-  const { id, title, minutes, written } = slide;
+  const { deck, slide, index, start, fault, onChosen } = props;
+  const { id, title, minutes } = slide;
   const words = deckEditorMessages();
   const isEditable = deck.kind === "own";
   const isCurrent = useEditedPart(({ slideId }) => slideId === id);
@@ -150,9 +144,10 @@ function SlideRow(props: RowProps): ReactNode {
       >
         <span className="min-w-4 flex-none text-right text-mut tabular-nums">{index + 1}</span>{" "}
         <span className="line-clamp-3 min-h-6 min-w-0 flex-1 font-medium wrap-anywhere">{title}</span>
-        {written.problems.length > 0 && <ErrorMarker />}
+        {fault && <FaultMarker isError={fault.isError} />}
         <SlideThumbnail slide={slide} />
       </button>
+      {fault && <FaultNote deck={deck} slide={slide} fault={fault} isCurrent={isCurrent} />}
       <div className="flex flex-wrap items-center justify-end pr-1 pb-0.5 pl-7">
         <span className="flex-1 text-[12px] whitespace-nowrap text-mut">
           {slide.isSkipped
@@ -168,8 +163,12 @@ function SlideRow(props: RowProps): ReactNode {
 export function SlideList({ deck, onChosen }: ListProps): ReactNode {
   const words = deckEditorMessages();
   const { slides } = deck;
+  const faults = useFaults(deck);
   const isInFrontMatter = useEditedPart(({ index }) => index < 0);
-  const add = async (text: string): Promise<void> => {
+  const add = async (starter: string): Promise<void> => {
+    // `cluster: from TITLE` must be able to tell the slides apart.
+    const titles = slides.map(({ title }) => title);
+    const text = starter.replace(/^## (.*)/, (_, title: string) => `## ${unusedTitle(title, titles)}`);
     const index = useEditedPart.getState().index + 1;
     await addSlide(deck.id, { text, attachments: {} }, index);
     if (listedDeck().id !== deck.id) return;
@@ -197,7 +196,7 @@ export function SlideList({ deck, onChosen }: ListProps): ReactNode {
             }}
           >
             {words.editor.frontMatter}
-            {deck.problems.length > 0 && <ErrorMarker />}
+            {deck.problems.length > 0 && <FaultMarker isError />}
           </button>
         )}
         <ol>
@@ -207,6 +206,7 @@ export function SlideList({ deck, onChosen }: ListProps): ReactNode {
               deck={deck}
               slide={slide}
               index={index}
+              fault={faults[index]}
               onChosen={onChosen}
               start={minutesOf(slides.slice(0, index))}
             />

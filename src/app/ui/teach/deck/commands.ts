@@ -13,8 +13,10 @@ import { captureMoment, type Moment } from "../../core/session/moment";
 import { currentView } from "../../core/session/moment-view";
 import { closeLayer, isLayerOpen, openLayer, useNavigation } from "../../core/navigation/navigation";
 import { toast, useUi } from "../../core/settings/ui-store";
+import "./address";
 import { readDeckFile, writeDeck } from "./deck-file";
 import {
+  keepOpenedVersion,
   listDeck,
   listedDeck,
   listUsersDeck,
@@ -49,7 +51,7 @@ const actionTitle = (): string =>
 /** Stores the displayed moment first, and its picture, which takes longer, afterwards. */
 async function capture(
   content: Promise<Moment | undefined>,
-  store: (moment: DeckMoment) => Promise<KeptPlace>,
+  store: (moment: DeckMoment) => Promise<KeptPlace | undefined>,
 ): Promise<void> {
   const picture = captureThumbnail();
   // A tour sets the displayed time itself, after its moment has opened.
@@ -58,7 +60,7 @@ async function capture(
   if (!moment) throw new Error(deckMessages().errors.noAction);
   const still = moment.plays && { session, time, view, outline };
   const place = await store({ ...moment, id: "", still, thumbnail: "", outline: still ? "" : outline });
-  void picture.then((thumbnail) => addThumbnail(place, thumbnail));
+  void picture.then((thumbnail) => place && addThumbnail(place, thumbnail));
 }
 
 const keep = (
@@ -107,7 +109,9 @@ export async function openDeckFile(
   content: string,
   assets?: readonly DeckAsset[],
 ): Promise<void> {
-  showOpenedDeck(name, await readDeckFile(content, "external", assets), "external");
+  const opened = await readDeckFile(content, "external", assets);
+  keepOpenedVersion(name, opened.text);
+  showOpenedDeck(name, opened, "external");
   const [{ id, problems, slides }, { shown, deck }] = [listedDeck(), usePresentation.getState()];
   const isValid = problems.length === 0 && slides.every(({ written }) => written.problems.length === 0);
   if (isValid && shown && deck.id === id && useUi.getState().present) closeLayer("deck");

@@ -1,6 +1,7 @@
 /** All decks that the page knows: the user's own, opened files and built-in lectures. */
 import { create } from "zustand";
 import { hex8, twoHashes } from "../../../../shared/encoding/hash";
+import { deckMessages } from "../../../i18n/deck";
 import { story } from "../../../i18n/en/story";
 import type { WrittenDeck, WrittenSlide } from "../../../lessons/deck/deck";
 import { readDeck } from "../../../lessons/deck/read-deck";
@@ -84,7 +85,7 @@ function matchSlides(
 ): readonly (DeckSlide | undefined)[] {
   const matches = slides.map((): DeckSlide | undefined => undefined);
   const keys: readonly ((slide: WrittenSlide, index: number) => unknown)[] = [
-    ({ lines: _lines, problems: _problems, session, ...rest }) =>
+    ({ lines: _lines, problems: _problems, continues: _continues, session, ...rest }) =>
       JSON.stringify([rest, session?.slice(-200)]),
     ({ title }) => title,
     (_, index) => index,
@@ -169,9 +170,22 @@ export const removeDeck = (id: string): void =>
     usersId: usersId === id ? OWN_DECK.id : usersId,
   }));
 
+const openedId = (fileName: string): string => `opened/${fileName}`;
+
+/** Before another text takes a file's name, lists its deck under a further one. It may come from another folder. */
+export function keepOpenedVersion(name: string, nextText: string): void {
+  const { decks } = useDeckList.getState();
+  const deck = decks[openedId(name)];
+  if (!deck || deck.text === nextText) return;
+  let version = 1;
+  while (openedId(deckMessages().version(name, version)) in decks) version++;
+  const fileName = deckMessages().version(name, version);
+  putDeck({ ...deck, id: openedId(fileName), fileName });
+}
+
 /** Lists a file's deck, in place of an earlier file of that name. */
 export function showOpenedDeck(fileName: string, content: DeckContent, origin: Moment["origin"]): void {
-  const id = `opened/${fileName}`;
+  const id = openedId(fileName);
   putDeck({ ...content, id, kind: "opened", fileName, origin });
   listDeck(id);
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { beforeEach, describe, expect, it, vi } from "vitest";
+import { fc } from "../../../../testing/harness/property";
 import { editSlides, moveSlide } from "./edits";
 import type { DeckMoment } from "./kept-slide";
 import { viewOf } from "./view-data";
@@ -35,6 +36,7 @@ async function openTab() {
     ...(await import("./own-decks")),
     ...(await import("./slide-moments")),
     ...(await import("./deck-file")),
+    ...(await import("./continuations")),
   };
   await tab.loadDeck();
   return {
@@ -112,6 +114,40 @@ describe("personal decks", () => {
     expect((await openTab()).storedDeck("own")).toEqual(before);
   });
 
+  it("name a lecture's copy and a pasted deck unlike all others", async () => {
+    const tab = await tabWith("a");
+    const lecture = { ...tab.listedDeck(), kind: "built-in", name: "Helm" } as const;
+    await tab.addPastedDeck(lecture.text);
+    for (const _ of [1, 2]) await tab.duplicateDeck(lecture);
+    const names = Object.values(tab.useDeckList.getState().decks).map(({ name }) => name);
+    expect(names).toEqual(["Talk", "Talk (2)", "Helm (copy)", "Helm (copy) (2)"]);
+  });
+
+  it("keep an opened file's deck when another text takes its name", async () => {
+    const tab = await tabWith("a");
+    for (const text of ["## x", "## x", "## y", "## z"]) {
+      tab.keepOpenedVersion("Talk", text);
+      tab.showOpenedDeck("Talk", { text, attachments: {} }, "external");
+    }
+    expect([tab.titles().toSorted(), await afterReload()]).toEqual([["a", "x", "y", "z"], ["a"]]);
+  });
+
+  it("ask before a replacement, or its undo, removes written captions", async () => {
+    const confirm = vi.fn(() => false);
+    vi.stubGlobal("confirm", confirm);
+    const tab = await openTab();
+    await tab.addMoment(momentNamed("k"));
+    await tab.replaceMoment("own", tab.slideId(0), momentNamed("", 9));
+    await tab.editDeck("own", (text) => `${text}\n~~~steps\n- start\n  My words.\n~~~\n`);
+    const { text } = tab.listedDeck();
+    await tab.replaceMoment("own", tab.slideId(0), momentNamed("", 7));
+    await tab.undoEdit();
+    expect([confirm.mock.calls.length, tab.listedDeck().text]).toEqual([2, text]);
+    confirm.mockReturnValue(true);
+    await tab.undoEdit();
+    expect(await tab.momentsOf(tab.listedDeck())).toMatchObject([{ time: 5 }]);
+  });
+
   it("refuse slide 101", async () => {
     const tab = await tabWith("a".repeat(100));
     await expect(tab.addMoment(momentNamed("k"))).rejects.toThrow("at most 100");
@@ -163,7 +199,109 @@ describe("personal decks", () => {
   });
 });
 
+describe("a slide that continues another", () => {
+  const slide = (title: string, line = ""): string => `## ${title}\n\n${line}\n\n~~~do\nwait 1 s\n~~~`;
+  const [A, B, C] = [slide("a"), slide("b", "cluster: previous"), slide("c", "~~~cluster\n\nprevious\n~~~")];
+  async function chain(): Promise<Tab> {
+    const tab = await openTab();
+    await tab.addPastedDeck([A, B, C].join("\n\n"));
+    return tab;
+  }
+  /** Each slide's title, followed by that of its source, or by its first error. */
+  const links = (tab: Tab): string[] =>
+    tab
+      .listedDeck()
+      .slides.map(({ title, written: { continues, problems } }, _, all) =>
+        [title, problems[0]?.key ?? all[continues?.index ?? -1]?.title].join(" ").trim(),
+      );
+  const changes = (tab: Tab): unknown[] =>
+    tab.listedDeck().slides.map((one) => tab.startChangeOf(tab.listedDeck(), one));
+
+  it.each([
+    [1, ["a", "x", "b a", "c b"]],
+    [2, ["a", "b a", "x", "c b"]],
+  ])(
+    "keeps its cluster when a slide is added at %i, and its text when that is deleted",
+    async (at, expected) => {
+      const tab = await chain();
+      const { text } = tab.listedDeck();
+      await tab.addSlide("own", { text: slide("x"), attachments: {} }, at);
+      expect([links(await openTab()), changes(tab).filter(Boolean)]).toEqual([expected, []]);
+      await tab.deleteSlide("own", tab.slideId(at));
+      expect(tab.listedDeck().text).toBe(text);
+    },
+  );
+
+  it("has an error, also after a reload, while its source is deleted or below it", async () => {
+    const tab = await chain();
+    const { text } = tab.listedDeck();
+    await tab.deleteSlide("own", tab.slideId(1));
+    expect(links(await openTab())).toEqual(["a", "c no-such-slide"]);
+    await tab.undoEdit();
+    await tab.reorderSlide("own", tab.slideId(0), 2);
+    expect(links(await openTab())).toEqual(["b no-such-slide", "c broken-previous", "a"]);
+    await tab.reorderSlide("own", tab.slideId(2), 0);
+    expect([tab.listedDeck().text, changes(tab).filter(Boolean)]).toEqual([text, []]);
+  });
+
+  it("is marked when typing gives it another source, until that is changed back, moved or accepted", async () => {
+    const tab = await chain();
+    await tab.replace("## b", `${slide("x")}\n\n## b`);
+    expect(changes(tab).slice(2)).toEqual([
+      { kind: "replaced", now: "x", before: "a", canReturn: true },
+      { kind: "edited", title: "b" },
+    ]);
+    await tab.reorderSlide("own", tab.slideId(1), 3);
+    expect([links(tab), changes(tab).filter(Boolean)]).toEqual([["a", "b a", "c b", "x"], []]);
+    await tab.replace("## c", `${slide("y")}\n\n## c`);
+    await tab.editDeck("own", (text) => tab.withSource(text, 3, "b"));
+    expect([links(tab)[3], changes(tab).filter(Boolean)]).toEqual(["c b", []]);
+    await tab.replace("## b", `${slide("z")}\n\n## b`);
+    tab.acceptStart(tab.listedDeck(), tab.listedDeck().slides[2]!);
+    expect(changes(tab)[2]).toBeUndefined();
+  });
+
+  it("is marked when an earlier slide's moves change, but not its words", async () => {
+    const tab = await chain();
+    await tab.replace("## a", "## Renamed\n\nProse.");
+    expect(changes(tab).filter(Boolean)).toEqual([]);
+    await tab.replace("wait 1 s", "wait 2 s");
+    const edited = { kind: "edited", title: "Renamed" };
+    expect(changes(tab)).toEqual([undefined, edited, edited]);
+  });
+});
+
 describe("two tabs", () => {
+  it("lose no line and no image that either has added", async () => {
+    const { mergeDecks } = await import("./merge");
+    const edit = fc.tuple(fc.constantFrom("type", "add", "delete", "move", "fence"), fc.nat(2));
+    const base = { text: sections("aab").join("\n\n"), attachments: {}, origin: "own" } as const;
+    const edited = (name: string, edits: readonly (readonly [string, number])[], hasImage: boolean) => ({
+      ...base,
+      ...(hasImage && { images: { "a.png": `image-${name}` } }),
+      text: edits.reduce((text, [kind, at], i) => {
+        if (kind === "move") return moveSlide(text, at, 0);
+        const line = `${kind === "fence" ? "~~~do\n" : ""}typed-${name}${i}`;
+        return editSlides(text, (slides) =>
+          kind === "add"
+            ? slides.toSpliced(at, 0, `## a\n\n${line}`)
+            : slides.flatMap((slide, j) =>
+                j === at ? (kind === "delete" ? [] : `${slide}\n${line}`) : slide,
+              ),
+        );
+      }, base.text),
+    });
+    const edits = fc.array(edit, { maxLength: 4 });
+    await fc.assert(
+      fc.asyncProperty(edits, edits, fc.boolean(), async (one, another, hasImages) => {
+        const [ours, theirs] = [edited("x", one, hasImages), edited("y", another, hasImages)];
+        const merged = JSON.stringify(mergeDecks({ own: base }, { own: ours }, { own: theirs }));
+        const written = JSON.stringify([ours, theirs]).match(/(?:typed|image)-\w+/g) ?? [];
+        expect(written.filter((word) => !merged.includes(word))).toEqual([]);
+      }),
+    );
+  });
+
   type Edit = (tab: Tab) => Promise<unknown>;
   const retitle =
     (old: string, by: string): Edit =>

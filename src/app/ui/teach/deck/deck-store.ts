@@ -56,7 +56,7 @@ let local = base;
 let old: { readonly hash: string; readonly deck: StoredDeck } | undefined;
 let lastUsedId = OWN_DECK.id;
 let queue: Promise<void> = Promise.resolve();
-/** A new deck is stored with its first change. Until then, listing another deck discards it. */
+/** A new deck is stored when it is first changed or presented. Until then, listing another deck discards it. */
 let draft: { readonly id: string; readonly deck: StoredDeck; readonly idBefore: string } | undefined;
 
 /** Typed text is stored after this pause, since each write has all decks. */
@@ -253,6 +253,11 @@ function change(id: string, deck: StoredDeck | undefined): void {
 export function storeDeck(id: string, deck: StoredDeck | undefined): Promise<void> {
   change(id, deck);
   return sync();
+}
+
+/** Stores a new deck that has not been changed. */
+export function storeDraft(id: string): void {
+  if (draft?.id === id) void storeDeck(id, draft.deck);
 }
 
 /** Like `storeDeck`, for a keystroke: stores the text when the typing pauses. */

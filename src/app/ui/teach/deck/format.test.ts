@@ -141,6 +141,20 @@ it("reports a pasted front matter, and a slide that continues one with errors", 
   );
 });
 
+it("continues the nearest earlier slide with a title, and reports a title that none has", () => {
+  const slide = (title: string, seconds: number): string =>
+    `## ${title}\n${block("setup", `wait ${seconds} s`)}`;
+  const file = `${slide("It’s: one", 1)}${slide("It’s: one", 2)}${slide("Two", 3)}## Last\ncluster: from It’s: one\n`;
+  expect(parseDeck(file).slides[3]).toMatchObject({
+    problems: [],
+    continues: { index: 1, row: 1, isNamed: true },
+    script: { earlier: [{ setup: [{ seconds: 2 }] }] },
+  });
+  expect(messagesOf(`## A\ncluster: from Two\n${slide("Two", 3)}`)).toEqual([
+    expect.stringMatching(/^2: this slide continues the cluster of "Two", but no slide above it/),
+  ]);
+});
+
 it("continues a cluster past a text slide, for at most four slides", () => {
   const next = `## Next\ncluster: previous\n${block("do", "add worker")}`;
   const file = `## First\n${block("setup", "wait 1 s")}## Text\n${next.repeat(4)}`;

@@ -77,6 +77,13 @@ function mergeTables<T>(base: Table<T> = {}, ours: Table<T> = {}, theirs: Table<
   return Object.fromEntries(entries);
 }
 
+/** True if both have given one name to different images. */
+const hasImageConflict = (
+  base: Table<unknown> = {},
+  ours: Table<unknown> = {},
+  theirs: Table<unknown> = {},
+): boolean => keysOf(ours).some((name) => survivors(base[name], ours[name], theirs[name]).length > 1);
+
 function mergeDeck(
   base: StoredDeck | undefined,
   ours: StoredDeck,
@@ -84,7 +91,7 @@ function mergeDeck(
 ): StoredDeck | undefined {
   const text =
     ours.origin === theirs.origin ? mergeText(base?.text ?? "", ours.text, theirs.text) : undefined;
-  if (text === undefined) return undefined;
+  if (text === undefined || hasImageConflict(base?.images, ours.images, theirs.images)) return undefined;
   const attachments = mergeTables(base?.attachments, ours.attachments, theirs.attachments);
   const images = (ours.images ?? theirs.images) && mergeTables(base?.images, ours.images, theirs.images);
   return { ...ours, ...theirs, text, attachments, ...(images && { images }), origin: ours.origin };

@@ -2,6 +2,7 @@
 import { create } from "zustand";
 import { DECK_LIMITS } from "../../../../shared/contracts/slides";
 import { deckMessages } from "../../../i18n/deck";
+import { keepingSources } from "./continuations";
 import {
   listDeck,
   OWN_DECK,
@@ -33,9 +34,8 @@ interface Undoable {
   readonly deckId?: string;
   /** Of the slide or the deck. */
   readonly title: string;
-  /** Counts the written captions that were removed with a slide's steps. */
-  readonly lostCaptions: number;
-  readonly undo: () => Promise<void>;
+  /** Returns undefined if the user declines. */
+  readonly undo: () => Promise<void> | undefined;
 }
 
 /** Oldest first. */
@@ -48,7 +48,7 @@ const addUndoable = (edit: Undoable): void =>
 export async function undoEdit(): Promise<void> {
   const { edits } = useUndoable.getState();
   const stored = edits.at(-1)?.undo();
-  useUndoable.setState({ edits: edits.slice(0, -1) });
+  if (stored) useUndoable.setState({ edits: edits.slice(0, -1) });
   await stored;
 }
 
@@ -71,12 +71,12 @@ function addDeck(deck: StoredDeck, id = unusedId(OWN_DECK.id)): Promise<void> {
   return stored;
 }
 
-function unusedTitle(title: string): string {
-  const taken = new Set(
-    Object.values(useDeckList.getState().decks).flatMap(({ kind, name }) => (kind === "own" ? name : [])),
-  );
+const ownNames = (): readonly string[] =>
+  Object.values(useDeckList.getState().decks).flatMap(({ kind, name }) => (kind === "own" ? name : []));
+
+export function unusedTitle(title: string, taken = ownNames()): string {
   let unused = title;
-  for (let count = 2; taken.has(unused); count++) unused = `${title} (${count})`;
+  for (let count = 2; taken.includes(unused); count++) unused = `${title} (${count})`;
   return unused;
 }
 
@@ -95,13 +95,17 @@ export async function createDeck(slides: readonly string[]): Promise<void> {
 }
 
 /** For a whole deck that the user pastes into the editor, whose front matter could not apply to the edited one. */
-export const addPastedDeck = (text: string): Promise<void> =>
-  addDeck({ text, attachments: {}, origin: "own" });
+export function addPastedDeck(text: string): Promise<void> {
+  discardDraft();
+  const name = titleOf(parseDeck(text));
+  const title = name && unusedTitle(name);
+  return addDeck({ text: title === name ? text : withTitle(text, title), attachments: {}, origin: "own" });
+}
 
 /** A copy of a file stays external, so that its controllers still need consent. */
 export async function duplicateDeck({ text, attachments, images, kind, origin, name }: Deck): Promise<void> {
   await loadDeck();
-  const title = unusedTitle(name);
+  const title = unusedTitle(kind === "built-in" ? deckMessages().copyOf(name) : name);
   await addDeck({
     text: title === name ? text : withTitle(text, title),
     attachments,
@@ -121,7 +125,6 @@ export async function deleteDeck(id: string): Promise<void> {
   addUndoable({
     kind: "deleted",
     title: nameOf(deckOf(id)),
-    lostCaptions: 0,
     undo: () => addDeck(deck, unusedId(id)),
   });
   await storeDeck(id, undefined);
@@ -132,7 +135,7 @@ export function addSlide(id: string, { text, attachments }: DeckContent, index?:
   const [{ slides, isRefused }, deck, { errors }] = [deckOf(id), contentOf(id), deckMessages()];
   if (isRefused) throw new Error(errors.refused);
   if (slides.length >= DECK_LIMITS.slides) throw new Error(errors.tooMany(DECK_LIMITS.slides));
-  const inserted = insertSlides(deck.text, text, index);
+  const inserted = keepingSources(deckOf(id), deck.text, (all) => insertSlides(all, text, index));
   // An unclosed block would absorb the slide.
   if (parseDeck(inserted).slides.length <= slides.length) throw new Error(errors.refused);
   return addDeck(
@@ -194,7 +197,8 @@ function pruned(deck: StoredDeck, session: string | undefined): StoredDeck {
 
 export async function reorderSlide(deckId: string, slideId: string, to: number): Promise<void> {
   const from = indexIn(deckId, slideId);
-  if (from >= 0) await editDeck(deckId, (text) => moveSlide(text, from, to));
+  if (from >= 0)
+    await editDeck(deckId, (text) => keepingSources(deckOf(deckId), text, (all) => moveSlide(all, from, to)));
 }
 
 export async function deleteSlide(deckId: string, slideId: string): Promise<void> {
@@ -208,38 +212,52 @@ export async function deleteSlide(deckId: string, slideId: string): Promise<void
     kind: "deleted",
     deckId,
     title,
-    lostCaptions: 0,
     undo: () => addSlide(deckId, content, place()),
   });
-  await storeDeck(deckId, pruned({ ...deck, text: removeSlide(deck.text, index) }, session));
+  const text = keepingSources(deckOf(deckId), deck.text, (all) => removeSlide(all, index));
+  await storeDeck(deckId, pruned({ ...deck, text }, session));
 }
 
 /** The blocks that hold a kept slide's picture. Its heading, question, notes and prose are outside them. */
 const PICTURE_BLOCKS = ["steps", "session"];
 
-async function replacePicture(deckId: string, slideId: string, by: DeckContent): Promise<void> {
+/** The words of a slide's steps, one entry for each step that has any. */
+const writtenWords = (section: string): readonly string[] =>
+  parseDeck(section).slides[0]?.steps.flatMap(({ text, body }) =>
+    (text ?? body) ? JSON.stringify(text ?? body) : [],
+  ) ?? [];
+
+/** Asks first if written words would be lost. @returns undefined if the user declines */
+function replacePicture(deckId: string, slideId: string, by: DeckContent): Promise<void> | undefined {
   const [slide, deck] = [slideOf(deckId, slideId), contentOf(deckId)];
-  if (!slide) return;
+  if (!slide) return Promise.resolve();
   // Without a block of its own, a question can be part of the replaced session.
   const question = blockNamed(rowsOf(slide.content.text), "question") ? [] : ["question"];
   const replaced = withBlocksOf(slide.content.text, by.text, [...question, ...PICTURE_BLOCKS]);
+  const kept = writtenWords(replaced);
+  const lost = writtenWords(slide.content.text).filter((words) => !kept.includes(words)).length;
+  if (lost > 0 && !confirm(deckMessages().losesCaptions(slide.title, lost))) return undefined;
   const text = editSlides(deck.text, (slides) => slides.with(slide.index, replaced));
   const attachments = { ...deck.attachments, ...by.attachments };
-  await storeDeck(deckId, pruned({ ...deck, text, attachments }, slide.session));
+  return storeDeck(deckId, pruned({ ...deck, text, attachments }, slide.session));
 }
 
-const writtenCaptions = (section: string): number =>
-  parseDeck(section).slides[0]?.steps.filter(({ text }) => text).length ?? 0;
-
-/** Replaces a kept slide's session, view and steps. */
-export async function replaceMoment(deckId: string, slideId: string, by: DeckMoment): Promise<KeptPlace> {
+/** Replaces a kept slide's session, view and steps. @returns undefined if nothing was replaced */
+export async function replaceMoment(
+  deckId: string,
+  slideId: string,
+  by: DeckMoment,
+): Promise<KeptPlace | undefined> {
   const content = await sectionsOf([by]);
   const slide = slideOf(deckId, slideId);
-  if (slide) {
-    const lostCaptions = writtenCaptions(slide.content.text) - writtenCaptions(content.text);
-    const undo = (): Promise<void> => replacePicture(deckId, slideId, slide.content);
-    addUndoable({ kind: "replaced", deckId, title: slide.title, lostCaptions, undo });
-    await replacePicture(deckId, slideId, content);
-  }
+  const stored = slide && replacePicture(deckId, slideId, content);
+  if (!slide || !stored) return undefined;
+  addUndoable({
+    kind: "replaced",
+    deckId,
+    title: slide.title,
+    undo: () => replacePicture(deckId, slideId, slide.content),
+  });
+  await stored;
   return { deckId, slideId };
 }

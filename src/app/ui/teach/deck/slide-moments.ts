@@ -1,4 +1,5 @@
 /** Gives a deck's slides their histories and their recordings. */
+import { create } from "zustand";
 import { DECK_LIMITS } from "../../../../shared/contracts/slides";
 import { problemText } from "../../../i18n/format-problems";
 import { moveMessages } from "../../../i18n/moves";
@@ -16,7 +17,7 @@ import { failureMessage, planOf, writtenMoment } from "./written-moment";
 const unpacked = new Map<string, KeptData>();
 const moments = new WeakMap<DeckSlide, DeckMoment>();
 /** By script and origin, for the visit. A history has a few kilobytes. */
-const runs = new Map<string, ScriptRun>();
+export const useRuns = create<ReadonlyMap<string, ScriptRun>>()(() => new Map());
 const keys = new WeakMap<DeckSlide, string>();
 
 const sessionLineOf = ({ session, isBroken }: WrittenSlide): string | undefined =>
@@ -29,7 +30,7 @@ const scriptOf = ({ script, isBroken }: WrittenSlide): SlideScript =>
 const runKeyOf = ({ presented, origin }: DeckSlide): string => JSON.stringify([scriptOf(presented), origin]);
 
 /** Undefined for a kept slide, and until the moves have run. */
-export const runOf = (slide: DeckSlide): ScriptRun | undefined =>
+export const runOf = (slide: DeckSlide, runs = useRuns.getState()): ScriptRun | undefined =>
   sessionLineOf(slide.presented) === undefined ? runs.get(runKeyOf(slide)) : undefined;
 
 export function keyOf(slide: DeckSlide): string {
@@ -75,7 +76,8 @@ async function record(slide: DeckSlide, signal: AbortSignal): Promise<RecordedSl
 }
 
 function withRun(slide: DeckSlide, recorded: RecordedSlide): RecordedSlide {
-  if (recorded.run && !runOf(slide)) runs.set(runKeyOf(slide), recorded.run);
+  if (recorded.run && !runOf(slide))
+    useRuns.setState(new Map(useRuns.getState()).set(runKeyOf(slide), recorded.run), true);
   return recorded;
 }
 

@@ -14,7 +14,7 @@ import { needsReopening, shownSteps } from "./shown-step";
 import { runOf } from "./slide-moments";
 import { failureMessage } from "./written-moment";
 
-interface Mark {
+export interface Mark {
   /** The line in the slide's text, from 0. */
   readonly row: number;
   readonly message: string;
@@ -34,8 +34,8 @@ const NO_REVIEW: SlideReview = { slideId: null, captions: [], marks: [], stepRow
 
 export const useSlideReview = create<SlideReview>()(() => NO_REVIEW);
 
-function failureMarks(slide: DeckSlide): readonly Mark[] {
-  const { failures } = runOf(slide) ?? {};
+export function failureMarks(slide: DeckSlide, run = runOf(slide)): readonly Mark[] {
+  const { failures } = run ?? {};
   return (["setup", "played"] as const).flatMap((block) =>
     (failures?.[block] ?? []).map((failure) => ({
       row: slide.presented.moveRows[block][failure.index] ?? 0,

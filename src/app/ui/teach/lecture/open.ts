@@ -11,12 +11,13 @@ import {
 } from "../../../lessons/units/lectures";
 import { useLanguage } from "../../core/actions/language";
 import { attempt } from "../../core/actions/requests";
-import { currentAddress, setQueryParam } from "../../core/navigation/address";
+import { setQueryParam } from "../../core/navigation/address";
 import { openLayer } from "../../core/navigation/navigation";
 import { toast } from "../../core/settings/ui-store";
+import { listLinkedDeck, setDeckAddress } from "../deck/address";
 import { listDeck, useDeckList } from "../deck/deck-list";
 import { presentDeck } from "../deck/presentation";
-import { indexOf, type Presentation } from "../deck/presentation-reducer";
+import type { Presentation } from "../deck/presentation-reducer";
 import { usePresentation } from "../deck/presentation-store";
 import { addLectureToDeckList, lectureOfDeck } from "./load";
 import { slideIndexOf } from "./slide-number";
@@ -30,10 +31,18 @@ export async function openLecture(lecture: Lecture, index?: number, step?: numbe
   await presentDeck(index, step);
 }
 
-/** Opens the lecture and the step that the address names, and the handout or the manifests if it asks. */
+async function openLinkedDeck(id: string, index?: number, step?: number): Promise<void> {
+  if (await listLinkedDeck(id)) return presentDeck(index, step);
+  setDeckAddress("deck", null);
+  toast("info", deckMessages().notHere, deckMessages().notHereHint);
+}
+
+/** Opens the lecture or deck and the step that the address names, and the handout or the manifests if it asks. */
 export async function openLinkedLecture(): Promise<void> {
   const params: AddressParams = new URLSearchParams(pageLocation().search);
   const [index, step] = [params.get("slide"), params.get("step")].map((text) => slideIndexOf(text, Infinity));
+  const deckId = params.get("deck");
+  if (deckId !== null) return openLinkedDeck(deckId, index, step);
   const lecture = findLecture(params.get("lecture"));
   await openLecture(lecture ?? DEFAULT_LECTURE, index, step);
   const { unknownLecture, knownLectures } = deckMessages();
@@ -55,12 +64,7 @@ const shownLecture = ({ shown, deck }: Presentation): Lecture | undefined =>
 
 usePresentation.subscribe((state, before) => {
   const lecture = shownLecture(state);
-  if (!lecture && !shownLecture(before)) return;
-  setQueryParam("lecture", lecture ? lectureParam(lecture) : null);
-  setQueryParam("slide", lecture ? String(indexOf(state) + 1) : null);
-  // A lesson that follows the lecture has its own step.
-  if (!currentAddress().searchParams.has("lesson"))
-    setQueryParam("step", lecture && state.step ? String(state.step + 1) : null);
+  if (lecture ?? shownLecture(before)) setDeckAddress("lecture", lecture ? lectureParam(lecture) : null);
 });
 
 // If a translation cannot be loaded, the slides keep their language.
