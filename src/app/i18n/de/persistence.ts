@@ -51,8 +51,6 @@ export const persistence: PersistenceMessages = {
     files: "Dateien, die du geschrieben hast, sind enthalten.",
   },
   readable: "Wer den Link oder die Datei bekommt, kann das lesen.",
-  toClass:
-    "In dieser Sitzung wurde ein Passwort getippt. Jedes Gerät deiner Klasse bekommt es. Trotzdem öffnen?",
   codeConsent: {
     title: "Den Code dieses Controllers ausführen?",
     text:
@@ -71,7 +69,6 @@ export const persistence: PersistenceMessages = {
     confirm: "Noch einmal versuchen",
   },
   beforeController: "Beenden und vor den neuesten Code des Controllers zurückgehen",
-  notToClass: "Das Passwort ging nicht an die Klasse.",
   file: "Als Datei speichern",
   picture: "Bild",
   transcript: "Verlauf als Text",

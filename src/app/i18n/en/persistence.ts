@@ -48,8 +48,6 @@ export const persistence = {
     files: "It contains the files that you wrote.",
   },
   readable: "Anyone with the link or the file can read this data.",
-  toClass:
-    "A password was typed in this session. Every device in your class will receive it. Open it anyway?",
   codeConsent: {
     title: "Run this controller's code?",
     text:
@@ -67,7 +65,6 @@ export const persistence = {
     confirm: "Try again",
   },
   beforeController: "Stop and undo the controller's last code change",
-  notToClass: "The password was not sent to the class.",
   file: "Save as a file",
   picture: "Screenshot",
   transcript: "Timeline as text",

@@ -2,9 +2,8 @@
 import { beforeEach, expect, it, vi } from "vitest";
 import { navigateTo } from "../panels/browser/browsing";
 import type { Visit } from "../panels/browser/visit";
-import { findSensitiveContent, openWithConsent } from "../core/persistence/sensitive-content";
-import { useClasses } from "../core/session/classes";
-import { DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
+import { findSensitiveContent } from "../core/persistence/sensitive-content";
+import { DEFAULT_CONFIG } from "../core/scene/cluster-store";
 import { startSession } from "../core/session/stage";
 import { send } from "../core/session/session-transport";
 
@@ -31,16 +30,4 @@ it.each<[Visit, string[]]>([
 it("warns about a twin even without any actions", async () => {
   const saved = await send({ t: "save" });
   expect(findSensitiveContent(saved.replace('"config":{', '$&"twin":"0123456789abcdef",'))).toEqual(["twin"]);
-});
-
-it("requires confirmation before a saved password is sent to the class", async () => {
-  await navigateTo({ url, sends: "q=1", hasPassword: true });
-  const saved = await send({ t: "save" });
-  vi.stubGlobal("window", { confirm: () => false });
-  await openWithConsent(saved);
-  const { session } = useCluster.getState();
-  // Only the presence of an offer matters.
-  useClasses.setState({ offer: {} as never });
-  await expect(openWithConsent(saved)).rejects.toThrow("was not sent to the class");
-  expect(useCluster.getState().session).toBe(session);
 });

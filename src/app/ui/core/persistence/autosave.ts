@@ -12,14 +12,13 @@ import { useBoard } from "../session/board";
 import { currentScene, useCluster } from "../scene/cluster-store";
 import { sandboxHandler } from "../session/code-consent";
 import { ACTIVITY_RULES } from "../session/activities";
-import { beforeLeaving, useStage, type Reopen } from "../session/stage";
+import { openSession, beforeLeaving, useStage, type Reopen } from "../session/stage";
 import { isWorkerLost } from "../session/suspended-cluster";
 import { createTaskQueue } from "../scheduling/task-queue";
 import { embedded } from "../settings/ui-store";
 import { sendToWorker } from "../session/worker-connection";
 import { hadCleanExit, setCleanExit } from "./clean-exits";
 import { lockSession, isSessionLocked, unlockSession } from "./session-locks";
-import { openWithConsent } from "./sensitive-content";
 import {
   deleteStoredSession,
   storeSession,
@@ -218,7 +217,7 @@ async function restore(kept: StoredSessionInfo): Promise<void> {
     throw new Error(persistenceMessages().gone);
   }
   const origin = hadCleanExit(kept.id) ? "own" : "external";
-  await continueRecord(kept, () => openWithConsent(saved, origin));
+  await continueRecord(kept, () => openSession(saved, origin));
 }
 
 /** Opens a session whose later saves go to an existing record, or to a copy if the record is named. */

@@ -8,7 +8,7 @@ import { useCluster } from "../scene/cluster-store";
 import { embedded, setPendingLesson, type Toast } from "../settings/ui-store";
 import { decode } from "./decode";
 import type { Drop } from "./drops";
-import { openWithConsent } from "./sensitive-content";
+import { openSession } from "../session/stage";
 import { isToBeApplied, uploadFiles, uploadFolders, type TextFile } from "./manifests";
 import { listOf } from "./path-list";
 import { isDeck } from "../../../../shared/contracts/deck-header";
@@ -124,7 +124,7 @@ async function openPlainFiles(chosen: readonly PickedFile[]): Promise<void> {
     return;
   }
   const session = candidates.map(({ content }) => sessionIn(content)).find(Boolean);
-  await (session === undefined ? uploadFiles(texts, offerFiles(chosen)) : openWithConsent(session));
+  await (session === undefined ? uploadFiles(texts, offerFiles(chosen)) : openSession(session));
 }
 
 export function openFiles(files: Iterable<File>, course?: Drop["course"]): void {

@@ -1,8 +1,5 @@
 /** Detects sensitive data that the recipient of a session could read. */
-import { persistenceMessages } from "../../../i18n/persistence";
-import { useClasses } from "../session/classes";
 import { PASSWORD_MARK } from "../session/password-mark";
-import { openSession } from "../session/stage";
 
 /** Browser visits saved by older builds lack the password mark, so match logins and field names. */
 const BROWSER_CREDENTIALS = /"session":"browser".*(?: -u |\/\/[^/ ]*:[^/ ]*@|(?:pass|pw|token)\w{0,9}=)/i;
@@ -30,23 +27,3 @@ export type SensitiveContent = (typeof DETECTORS)[number][0];
 
 export const findSensitiveContent = (saved: string): readonly SensitiveContent[] =>
   DETECTORS.filter(([, detect]) => detect(saved)).map(([kind]) => kind);
-
-/** False for a twin, which is never sent to a class, and for a history that is sent only after a question. */
-export const isSharedUnasked = (saved: string): boolean =>
-  !hasPasswordField(saved) && !findSensitiveContent(saved).includes("twin");
-
-/** Asks the teacher if a class would receive a history with passwords. Throws if the teacher declines. */
-export function confirmSharingWithClass(saved: string): void {
-  const isShared =
-    useClasses.getState().offer !== null &&
-    hasPasswordField(saved) &&
-    !findSensitiveContent(saved).includes("twin");
-  if (isShared && !window.confirm(persistenceMessages().toClass))
-    throw new Error(persistenceMessages().notToClass);
-}
-
-/** Like `openSession`, after `confirmSharingWithClass`. */
-export async function openWithConsent(saved: string, origin?: "own" | "external"): Promise<void> {
-  confirmSharingWithClass(saved);
-  await openSession(saved, origin);
-}

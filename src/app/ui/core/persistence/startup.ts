@@ -11,7 +11,6 @@ import { openSession } from "../session/stage";
 import { setUpcomingCluster } from "../session/startup-progress";
 import type { Drop } from "./drops";
 import { openDrop } from "./files";
-import { openWithConsent } from "./sensitive-content";
 import { autosaveNow, keepReceivedSession, startAutosave } from "./autosave";
 import { readLink } from "./link";
 import { openLink } from "./share";
@@ -41,7 +40,7 @@ async function openFromUrl(requested: NavigationState): Promise<boolean> {
   }
   if (!hasSession(hash)) return false;
   try {
-    await openLink(hash, openWithConsent);
+    await openLink(hash, openSession);
     keepReceivedSession();
     showRequestedViews(requested);
     return true;

@@ -3,7 +3,6 @@ import { deepEqual } from "../../../../shared/data/deep-equal";
 import { deckMessages } from "../../../i18n/deck";
 import { SeekCancelledError } from "../../../worker/client/client";
 import { attempt, failureText, toastError } from "../../core/actions/requests";
-import { confirmSharingWithClass } from "../../core/persistence/sensitive-content";
 import { useBoard } from "../../core/session/board";
 import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import { openMoment } from "../../core/session/moment";
@@ -215,7 +214,6 @@ async function loadLatest(deckId: string, slide: DeckSlide): Promise<DeckMoment>
 }
 
 async function open(moment: DeckMoment): Promise<DeckMoment> {
-  confirmSharingWithClass(moment.session);
   await openMoment(moment, DECK);
   return moment;
 }

@@ -3,7 +3,6 @@ import type { WrittenSlide } from "../../../lessons/deck/deck";
 import { revealedParts } from "../../../lessons/deck/reveal";
 import { LAYER_RULES, type LayerName } from "../../core/navigation/layers";
 import { useNavigation } from "../../core/navigation/navigation";
-import { confirmSharingWithClass } from "../../core/persistence/sensitive-content";
 import type { Activity } from "../../core/session/activities";
 import { openingOf, openMoment } from "../../core/session/moment";
 import { blankRecording } from "../../core/session/recordings/blank";
@@ -64,7 +63,6 @@ export async function openPlaceholder(slide: DeckSlide, activity: Activity): Pro
   };
   await openMoment(placeholder, activity, async () => {
     const moment = await loadMoment(slide);
-    confirmSharingWithClass(moment.session);
     return { ...openingOf(moment), ...(moment.plays && { until: moment.time }) };
   });
   return placeholder;
