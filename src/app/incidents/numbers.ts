@@ -80,7 +80,7 @@ export const incidentOf = (catalog: Catalog, number: number): Incident =>
 export function pinnedIncident(catalog: Catalog, number: number, pin: string): Incident | undefined {
   const entries = entriesOf(catalog);
   const named = entries.find(({ id }) => pinsFault(pin, number, id));
-  for (const entry of named ? [named] : entries) {
+  for (const entry of named ? new Set([named, ...entries]) : entries) {
     const chosen = variantOf(catalog, number, entry);
     for (const { members } of [chosen, ...variantsOf(entry)]) {
       const incident = readIncident(catalog, { ...chosen, members });

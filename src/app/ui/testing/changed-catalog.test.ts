@@ -39,6 +39,7 @@ const CHANGES: [string, LoadedCatalog][] = [
   ["a further fault", GROWN],
   ["another order", load(C, B, A)],
   ["new ids", load(fault("x", 1), fault("y", 2), C)],
+  ["ids that other faults had", load(fault("b", 1), fault("x", 2), fault("a", 3))],
   ["further values", load(...[A, B].map((one) => one.replace("7379", "7379, 7380, 7381, 7382")))],
 ];
 /** The further fault takes it. */
