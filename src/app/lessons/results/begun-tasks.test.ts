@@ -4,8 +4,8 @@ import { readLab } from "../format/read-lab";
 import { findLab, LABS } from "../units/labs";
 import { begunTasks } from "./begun-tasks";
 
-async function load(id: string): Promise<Lab> {
-  const read = readLab(await findLab(id)!.loadFile("en"));
+async function load(id: string, language: "en" | "de" = "en"): Promise<Lab> {
+  const read = readLab(await findLab(id)!.loadFile(language));
   if (!read.ok) throw new Error(id);
   return read.lab;
 }
@@ -17,6 +17,15 @@ it.each(LABS.map(({ id }) => id))("counts only the solved tasks of the lab %s as
   expect(ids.map((last) => begunTasks(lab, solutionOf(lab, last)))).toEqual(
     ids.map((_, i) => ids.slice(0, i + 1)),
   );
+});
+
+it.each(LABS.map(({ id }) => id))("finds the same tasks in the German files of the lab %s", async (id) => {
+  const [lab, german] = await Promise.all([load(id), load(id, "de")]);
+  const first = lab.tasks[0]?.id;
+  expect([begunTasks(lab, german.starterFiles), begunTasks(lab, solutionOf(german, first))]).toEqual([
+    [],
+    [first],
+  ]);
 });
 
 describe("a wrong attempt", async () => {
