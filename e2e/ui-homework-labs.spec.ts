@@ -8,7 +8,7 @@ import { drop } from "./fixtures/drop";
 import { faults } from "./fixtures/faults";
 import { button } from "./fixtures/learner";
 import { chooseFromMenu } from "./fixtures/menu";
-import { storedProgress } from "./fixtures/progress";
+import { storedProgress, storedSessions } from "./fixtures/progress";
 import { test } from "./fixtures/tab";
 
 const LAB = readFileSync(
@@ -140,13 +140,18 @@ test("a student continues from a result by keyboard, saves it again, and restore
   const { id, ...again } = JSON.parse(await saved(page, button(page, "Save my result"))) as { id: string };
   expect(again).toMatchObject({ name: "Ada", lessons, labs: [{ files }] });
 
-  await page.goto("/?learn");
+  await page.goto("/?lab=architecture");
+  await page.locator("[data-action=apply-files]").click();
+  await expect.poll(() => storedSessions(page)).toContain("lab:architecture");
+  await chooseFromMenu(page, "learn", "The course");
   await button(page, "Delete my progress").click();
   const question = page.getByRole("dialog", { name: "Delete my progress" });
   const course = await saved(page, button(question, "Save my course"));
   expect(await faults(page, "[role=dialog]:not([data-course])")).toEqual([]);
   await button(question, "Delete my progress").click();
+  await expect(page.locator("[data-progress]")).toContainText("Your progress was deleted.");
   await expect(page.locator("[data-progress]")).toContainText("Nothing here yet");
+  expect(await storedSessions(page)).not.toContain("lab:architecture");
   await drop(page, { "cut.kubarium-result.json": course.slice(0, 150) });
   await expect(page.getByRole("dialog", { name: "Continue from a file" })).toContainText(
     "incomplete or damaged",

@@ -50,10 +50,10 @@ export const learning: LearningMessages = {
     print: "Meinen Fortschritt drucken",
     clear: "Meinen Fortschritt löschen",
     confirmClear:
-      "Das löscht deinen Fortschritt, deine Hausaufgabe, deinen Namen, die " +
-      "Ordner deiner Labs und deinen Code für die " +
-      "Controller-Übungen aus diesem Browser. Deine anderen Ordner bleiben. Speichere zuerst deinen Kurs, damit du " +
-      "alles wiederherstellen kannst.",
+      "Das löscht aus diesem Browser deinen Fortschritt, deine Hausaufgabe, deinen Namen, deinen Code für die " +
+      "Controller-Übungen, die Ordner deiner Labs und die unbenannten Sitzungen, die sie verwendet haben. Deine " +
+      "anderen Ordner und Sitzungen bleiben. Speichere zuerst deinen Kurs, damit du Fortschritt und Dateien " +
+      "wiederherstellen kannst.",
     cleared: "Dein Fortschritt wurde gelöscht.",
     cancel: "Abbrechen",
   },

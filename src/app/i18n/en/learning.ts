@@ -45,9 +45,9 @@ export const learning = {
     print: "Print my progress",
     clear: "Delete my progress",
     confirmClear:
-      "This deletes your progress, your homework, your name, the folders of your " +
-      "labs and your code for the controller " +
-      "exercises from this browser. Your other folders stay. To be able to restore everything, save your course first.",
+      "This deletes from this browser your progress, your homework, your name, your code for the controller " +
+      "exercises, the folders of your labs, and the unnamed sessions that have used them. Your other folders and " +
+      "sessions stay. To be able to restore your progress and files, save your course first.",
     cleared: "Your progress was deleted.",
     cancel: "Cancel",
   },

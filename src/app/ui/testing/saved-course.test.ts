@@ -10,7 +10,14 @@ vi.mock("../core/components/download", () => ({
   fileName: String,
   download: (_: string, file: Blob) => downloads.push(file),
 }));
-vi.mock("../core/session/stage", () => ({}));
+/** The session on the stage. */
+const shown = vi.hoisted(() => ({ text: "" }));
+vi.mock("../core/session/stage", () => ({
+  afterStageRequests: () => Promise.resolve(),
+  startSession: () => Promise.resolve((shown.text = "")),
+  useStage: { getState: () => ({ active: { kind: "own" }, suspended: [] }) },
+}));
+vi.mock("../core/session/worker-connection", () => ({ sendToWorker: () => Promise.resolve(shown.text) }));
 
 fakeBrowserForEachTest();
 
@@ -28,6 +35,7 @@ async function openEmptyBrowser() {
   vi.doMock("../core/navigation/navigation", () => ({
     closeLayer: vi.fn(),
     getLayer: vi.fn(),
+    onLayerClosed: vi.fn(),
     useNavigation: { subscribe: vi.fn() },
   }));
   const page = {
@@ -219,6 +227,46 @@ it("deletes the solutions of labs and exercises with the progress, and no other 
   await settle();
   expect([page.names(), browser.records.size]).toEqual([["lab-notes", "web"], 2]);
   expect((await page.save()).course?.controllers).toEqual([{ id: "own", texts: ["code"], passed: false }]);
+});
+
+it("deletes the unnamed sessions and the editors' drafts that have a lab's files, and no others", async () => {
+  const page = await openEmptyBrowser();
+  const { listStoredSessions, rename, storeSession } = await import("../core/persistence/storage");
+  const { useEditorDrafts, writeDraft } = await import("../core/editor-drafts/draft-store");
+  await page.writeLab("solved");
+  const lineWith = (id: string) => ({ entries: [{ at: 1, command: { type: "shell", folders: [{ id }] } }] });
+  const sessionWith = (...ids: string[]): string =>
+    JSON.stringify({ format: "kubarium session", version: 2, lines: ids.map(lineWith) });
+  const lab = sessionWith(page.folder().id);
+  const stored = {
+    lab,
+    undone: sessionWith("web", "lab:deleted"),
+    named: lab,
+    later: lab.replace('"version":2', '"version":3'),
+    own: sessionWith("web"),
+    damaged: "{",
+  };
+  for (const [id, text] of Object.entries(stored))
+    await storeSession({ id, saved: 1, span: 1, actions: 1 }, text);
+  await rename("named", "Mine");
+  const others = { editor: "file", name: "", text: "text", base: "", command: "", input: "" } as const;
+  for (const subject of ["/root/lab-architecture/a.yaml", "/root/lab-architecture-notes/a.yaml"])
+    writeDraft(subject, { ...others, subject });
+  shown.text = lab;
+  await page.deleteCourse();
+  expect((await listStoredSessions()).map(({ id }) => id).toSorted()).toEqual([
+    "damaged",
+    "later",
+    "named",
+    "own",
+  ]);
+  expect(useEditorDrafts.getState().drafts).toMatchObject([
+    { subject: "/root/lab-architecture-notes/a.yaml" },
+  ]);
+  expect(shown.text).toBe("");
+  shown.text = stored.own;
+  await page.deleteCourse();
+  expect(shown.text).toBe(stored.own);
 });
 
 it("asks for persistent storage for a controller's draft", async () => {

@@ -26,6 +26,7 @@ import {
   newSessionId,
   rename as renameKept,
   loadStoredSession,
+  unnamedSessions,
   unusedSessions,
 } from "./storage";
 import type { StoredSessionInfo } from "./storage";
@@ -280,4 +281,10 @@ export async function discardSavedSessions(sessions: readonly StoredSessionInfo[
 export async function discardUnnamedSessions(): Promise<void> {
   const unused = (await tryStorage(unusedSessions())) ?? [];
   await discardSavedSessions(unused.filter(({ id }) => id !== useAutosave.getState().own?.kept.id));
+}
+
+/** Deletes the unnamed sessions whose text passes the test, also those that are still being written. */
+export async function discardSessionsWith(test: (text: string) => boolean): Promise<void> {
+  if (pendingSave && test(pendingSave.text)) pendingSave = undefined;
+  await discardSavedSessions((await enqueue(() => tryStorage(unnamedSessions(test)))) ?? []);
 }

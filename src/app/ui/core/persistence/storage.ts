@@ -102,18 +102,22 @@ export async function rename(id: string, name: string): Promise<void> {
   if (name !== "") void requestPersistence();
 }
 
-/** The unnamed sessions that no tab has open, except those in a later format. */
-export async function unusedSessions(): Promise<readonly StoredSessionInfo[]> {
-  const unused: StoredSessionInfo[] = [];
-  for (const info of await listStoredSessions())
-    if (
-      info.name === "" &&
-      !(await isSessionLocked(info.id)) &&
-      !isLaterSession(await loadStoredSession(info.id))
-    )
-      unused.push(info);
-  return unused;
+/** The unnamed sessions that pass the test, except those in a later format. */
+export async function unnamedSessions(
+  test: (text: string, id: string) => boolean | Promise<boolean>,
+): Promise<readonly StoredSessionInfo[]> {
+  const found: StoredSessionInfo[] = [];
+  for (const info of await listStoredSessions()) {
+    if (info.name !== "") continue;
+    const text = (await loadStoredSession(info.id)) ?? "";
+    if (!isLaterSession(text) && (await test(text, info.id))) found.push(info);
+  }
+  return found;
 }
+
+/** Those that no tab has open. */
+export const unusedSessions = (): Promise<readonly StoredSessionInfo[]> =>
+  unnamedSessions(async (_, id) => !(await isSessionLocked(id)));
 
 export async function deleteStoredSession(id: string): Promise<void> {
   await del(id, open().about);

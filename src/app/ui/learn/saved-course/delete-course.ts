@@ -1,4 +1,6 @@
 /** Deletes the learner's progress and solutions, so that the computer's next user starts afresh. */
+import { folderPath } from "../../../../shared/contracts/folders";
+import { removeDraft as removeEditorDraft, useEditorDrafts } from "../../core/editor-drafts/draft-store";
 import { deleteFolder, loadFolders, useFolders } from "../../core/files/folder-store";
 import { hasLabWork } from "../../core/labs/restore-folder";
 import { clearPassed } from "../../core/navigation/controller";
@@ -6,14 +8,20 @@ import { EXERCISE_CHOICES } from "../../core/navigation/layers";
 import { closeLayer } from "../../core/navigation/navigation";
 import { clearProgress } from "../../core/progress/progress-store";
 import { removeDraft } from "../controller-editor/drafts";
+import { deleteLabSessions } from "./delete-sessions";
 
-/** The learner's other folders and their own controller stay. */
+/** The learner's other folders, their named sessions and their own controller stay. */
 export async function deleteCourse(): Promise<void> {
   // Each of them still holds its work, and would store it again.
   closeLayer("lesson", "lab", "incident", "controller");
   await loadFolders();
-  for (const { id } of useFolders.getState().folders.filter(hasLabWork)) deleteFolder(id);
+  for (const { id, name } of useFolders.getState().folders.filter(hasLabWork)) {
+    deleteFolder(id);
+    for (const draft of useEditorDrafts.getState().drafts)
+      if (draft.subject.startsWith(`${folderPath(name)}/`)) removeEditorDraft(draft);
+  }
   for (const id of EXERCISE_CHOICES) if (id !== "own") removeDraft(id);
   clearPassed();
   clearProgress();
+  await deleteLabSessions();
 }
