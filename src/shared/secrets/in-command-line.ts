@@ -17,7 +17,8 @@ const ARGUMENTS = /^\s*(?:\w+=|\S+\s+)(\S(?:.*\S)?)/dg;
 const NAMES_SECRET = /[\s/]secrets?(?![\w-])|\bkind\W+Secret\b/i;
 const WRITES =
   /\b(?:create(?! (?:cluster)?role)|patch|apply|replace|edit)\b|\bkind\W+Secret\b|\bcurl\b.*\s(?:-d|--data|--json)/;
-const READS_PASSWORD = /--password-stdin|\|\s*(?:sudo )?(?:chpasswd|passwd|htpasswd|kubeseal)\b|\bsudo -S\b/;
+const READS_PASSWORD =
+  /--password-stdin|\|\s*(?:sudo )?(?:chpasswd|passwd|htpasswd|kubeseal)\b|\bsudo -S\b|> *[\w./~-]*passwor[dt]/;
 /** Programs whose arguments are no data for the next one. */
 const KNOWN_PROGRAM = /^\s*(?:sudo\s+)?(?:k|kubectl|helm|docker|base64|cat|cd|grep|sleep)\s/;
 

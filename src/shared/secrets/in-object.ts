@@ -87,6 +87,8 @@ function inMember(owner: Record<string, unknown>, key: string, replace: ReplaceS
     });
   // A CRD's schema describes password fields, but contains no passwords.
   if (key === "openAPIV3Schema") return member;
+  // The tag of `external-secrets:1.0` is no setting.
+  if (key === "image" && typeof member === "string" && /^[\w.-]+:[\w.-]+$/.test(member)) return member;
   const name = key === "value" ? textIn(owner, "name") : key;
   const isSecret = key === "value" ? isSecretVariable(name) : isSecretField(name);
   return isSecret && typeof member !== "object"

@@ -1,7 +1,7 @@
 /** Decides from its name whether a value is secret. The freer the choice of a name is, the wider is the rule. */
 
 const VARIABLE = new RegExp(
-  "passw|passphrase|passcode|secret|token|credential|authorization|cookie|connection_?string|webhook" +
+  "passw|kennwort|passphrase|passcode|secret|token|credential|authorization|cookie|connection_?string|webhook" +
     "|(?:pass|pwd|keys?|salt|pepper|auth|dsn|creds|jwt)(?![a-z])|(?<![a-z])(?:pw|pat|psk|pin)(?![a-z])",
   "i",
 );
@@ -9,14 +9,15 @@ const VARIABLE = new RegExp(
 const FIELD =
   /(?:password|passwd|passphrase|token|(?:api|access|private)[_-]?key|client[_-]?secret)$|^checksum\//i;
 const SETTING = new RegExp(
-  "(?:password|token|secret|credential|pwd|requirepass|(?:^|[_-])(?:pass|pw)|client-key-data" +
+  "(?:(?:passwor[dt]|kennwort)[0-9]*|token|secret|credential|pwd|(?<!by|com)pass|(?:^|[_-])pw" +
+    "|client-key-data|erlang[_-]?cookie|oauth2-bearer" +
     "|(?:api|access|private|secret|account|encryption|license|certificate|master)[_-]?key)s?$",
   "i",
 );
 /** Names of a secret's location or use, and of a reference to a Secret. */
 const ABOUT_A_SECRET = new RegExp(
   "(?:file|path|dir|name|namespace|method|mode|type|ttl|timeout|seconds|length|expiry|label|nopasswd|host|port" +
-    "|(?:pull|tls|cert)[_-]?secrets?|(?:proxy|fastcgi|uwsgi|grpc)_pass)$|^existing",
+    "|(?:pull|tls|cert)[_-]?secrets?|(?:proxy|fastcgi|uwsgi|grpc)_?pass)$|^existing",
   "i",
 );
 const SWITCH = /allow|random|enable|disable|skip|require|create|automount|(?:^|[._-])use(?!r)/i;
@@ -26,7 +27,7 @@ export const isAboutSecret = (name: string): boolean => ABOUT_A_SECRET.test(name
 
 export const isBoolean = (value: string): boolean => BOOLEAN.test(value);
 
-/** True for an option that only mentions a secret, such as `MYSQL_ALLOW_EMPTY_PASSWORD=yes` or a quota's `secrets=9`. */
+/** True for an option that only mentions a secret, such as `ALLOW_EMPTY_PASSWORD=yes` or a quota's `secrets=9`. */
 export const isSwitch = (name: string, value: string): boolean =>
   (isBoolean(value) && SWITCH.test(name)) || (name === "secrets" && /^\d{1,4}$/.test(value));
 

@@ -60,6 +60,32 @@ it.each([
   "openssl genrsa -passout pass:tulip",
   "vault kv put kv/db a=1 b=tulip",
   "export TOKEN=$(echo tulip)",
+  "kubectl set env deployment/db a=1 stripe_key=tulip",
+  "kubectl run db --image=rails --env=secret_key_base=tulip",
+  "docker run -e jwt=tulip shop",
+  "kubectl set env deployment/db KENNWORT=tulip",
+  `kubectl set env deployment/db PASSWORD="red"'!'tulip`,
+  "kubectl set env deployment/db PASSWORD=a}#tulip",
+  "kubectl create configmap a --from-literal=passwort2=tulip",
+  "helm install db ./db --set db.adminPass=tulip",
+  "helm install mq ./mq --set auth.erlangCookie=tulip",
+  "curl 'http://shop/?a=1&b=2' -u anna:tulip",
+  "curl \\\n  -u anna:tulip shop",
+  "curl anna:tulip@shop",
+  "curl -H 'Authorization: tulip' shop",
+  'curl -H "Authorization: ApiKey tulip" shop',
+  "curl --oauth2-bearer tulip shop",
+  'mysql -e "show databases;" -uroot -ptulip',
+  `mysql -e 'create user a identified by "tulip"'`,
+  `mysql -e "set password for a = 'tulip'"`,
+  `mongosh --eval 'db.auth("anna", "tulip")'`,
+  "mongoimport -u anna -p tulip",
+  "AUTH tulip",
+  "AUTH anna tulip",
+  "htpasswd -c -b auth anna tulip",
+  "etcdctl user add root:tulip",
+  "kubeadm token create abcdef.tulip56789abcdef",
+  "echo -n tulip > ./password.txt",
   "kubectl apply -f - <<EOF\nkind: Secret\nstringData:\n  a: tulip\nEOF",
 ])("hides the value in %s", (line) => {
   expect(hideSecretsInCommandLine(line)).not.toContain("tulip");
@@ -86,6 +112,15 @@ it.each([
   "helm install db ./db --set auth.existingSecret=db,automountServiceAccountToken=false",
   "docker run -p 3306:3306 mysql",
   "mysql -u root -p shop",
+  "docker run --name mongo -p 27017:27017 mongo",
+  "docker run --name mysql -p3306:3306 mysql",
+  `kubectl patch deployment login -p '{"spec": {"replicas": 2}}'`,
+  "kubectl exec mongo -- mkdir -p /data/a",
+  "kubectl create secret generic db --from-file=password=./a.txt",
+  "kubectl set env deployment/db --from=secret/db --keys=password",
+  "kubectl run a --image=bitnami/sealed-secrets:0.24 && kubectl run b --image=auth-token:2",
+  "curl http://auth-token:8080/health",
+  "helm install a ./a --set cache.bypass=all",
   "docker compose -f mongo.yaml -p shop up",
   "kubectl create quota limits --hard=pods=20,secrets=10",
   `kubectl run a --overrides='{"spec":{"automountServiceAccountToken":false}}'`,
@@ -118,6 +153,11 @@ it("finds numbers, and a flag's value in the next word", () => {
   expect(secretsInObject({ spec })).toEqual(["1234", "red tulip", "0"]);
 });
 
+it("finds nothing in an image's tag or a URL's port", () => {
+  const env = [{ name: "URL", value: "http://auth-token:8080" }];
+  expect(secretsInObject({ image: "external-secrets:v0.9.0", env })).toEqual([]);
+});
+
 it.each([
   [{ stringData: { a: "tulip" } }],
   [[{ op: "add", path: "/data/a", value: "dHVsaXA=" }]],
@@ -134,3 +174,12 @@ it.each(["a", "a=", "token=", "'", '"', " ", "\n", "-", "curl ", "<<", "name ", 
     expect(secretsInCommandLine(line).length).toBeLessThan(3);
   },
 );
+
+it.each([
+  ["password: a", " "],
+  ["", "token=$("],
+  ["", "token=${"],
+  ["curl ", `'a;' "`],
+])("reads %j and a long run of %j without stalling", (start, piece) => {
+  expect(secretsInText(`${start}${piece.repeat(100_000)}b\ncurl -u a:tulip`)).toContain("tulip");
+});

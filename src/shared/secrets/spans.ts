@@ -4,7 +4,7 @@ export interface Span {
   readonly to: number;
 }
 
-/** What the page shows in place of a secret value. */
+/** The page shows this in place of a secret value. */
 export const HIDDEN = "••••";
 
 /** Sorts the spans, joins those that overlap, and drops empty ones. */
