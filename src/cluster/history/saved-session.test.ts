@@ -108,6 +108,7 @@ it.each([
   ["older", "ssh master-1 rm -rf /var/lib/etcd/member", true],
   ["older", "kubectl set env deploy/db POSTGRES_HOST_AUTH_METHOD=trust", true],
   ["older", "docker build -t example/shop:1.0 .", true],
+  ["older", `mongosh --eval 'db.createUser({ user: "a", pwd: "b" })'`, true],
   ["older", "docker run nginx", false],
   ["older", "etcdctl member list", false],
   [ENGINE, "etcdctl member remove 2", false],

@@ -113,11 +113,11 @@ export function sessionOf(history: History, time: number): SavedSession {
 const MAINTENANCE = /member +(?:add|remove|promote)|lib\/etcd|etcd\.yaml|kubeadm +(?:join|reset|upgrade)/;
 
 /** Checkpoints also miss whether a pod pulls the user's own image, and which logins a database accepts. */
-const IMAGES_AND_LOGINS =
-  /\b(?:docker|podman)\b[^"]{0,80} (?:build|tag|up)\b|POSTGRES_HOST_AUTH_METHOD|MONGO_INITDB_ROOT_|RABBITMQ_DEFAULT_/;
+const OWN_IMAGES = /\b(?:docker|podman)\b[^"]{0,80} (?:build|tag|up)\b/;
+const LOGINS = /POSTGRES_HOST_AUTH_METHOD|MONGO_INITDB_ROOT_|\.createUser\(|RABBITMQ_DEFAULT_/;
 
 /** True if another build recorded the history, and its checkpoints might not reveal a divergence here. */
 export const isUncomparable = ({ engine, checkpoints, entries }: History): boolean =>
   engine !== ENGINE &&
   (checkpoints.every(({ seen }) => seen === undefined) ||
-    [MAINTENANCE, IMAGES_AND_LOGINS].some((pattern) => pattern.test(JSON.stringify(entries))));
+    [MAINTENANCE, OWN_IMAGES, LOGINS].some((pattern) => pattern.test(JSON.stringify(entries))));
