@@ -38,7 +38,8 @@ export function deployRedacted<T extends Deployed>(
       [...copies].map(String).sort(compareText),
       idle,
     ]);
-  if (other.ok && outcome(other.value) === outcome(real.value))
+  // A changed delay may show only in a scenario.
+  if (other.ok && !safe.mayChangeDelays && outcome(other.value) === outcome(real.value))
     return ok({ arrived: other.value, secrets: "replaced", censor: unchanged });
   // A message that the redacted run also produced contains no secret.
   const harmless = new Set(other.ok ? other.value.troubles.flatMap(({ reasons }) => reasons) : []);

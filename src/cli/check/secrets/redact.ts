@@ -11,6 +11,8 @@ import { SecretTable, type SecretValue } from "./table";
 
 export interface Redacted {
   readonly manifests: readonly Manifest[];
+  /** A script waits as long as a variable says, and a replaced value may be that time. */
+  readonly mayChangeDelays: boolean;
   /** Applies the same placeholders to any other text. */
   readonly replace: (text: string) => string;
 }
@@ -25,6 +27,7 @@ const KEYWORD_FIELD = new RegExp(
 );
 /** Maps with user-defined keys. */
 const USERS_KEYS = /^(?:data|stringData|annotations|labels|matchLabels|selector)$/;
+const WAITS_FOR_VARIABLE = /\b(?:sleep|timeout) +["']?\$/;
 const BASE64 = /[A-Za-z\d+/]{6,}={0,2}/g;
 
 /** All strings in a value, recursively. */
@@ -79,6 +82,7 @@ export function redactManifests(manifests: readonly Manifest[]): Redacted | unde
       )
       .join("");
   return {
+    mayChangeDelays: table.hasDuration && WAITS_FOR_VARIABLE.test(stringsIn(all).join(" ")),
     replace: (text) => replace(String(inPlace(text))),
     // Serialize again: YAML has many spellings for one value, and comments may contain secrets.
     manifests: files.map(({ place, objects }) => ({

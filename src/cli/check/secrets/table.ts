@@ -52,6 +52,11 @@ export class SecretTable {
     return this.#count === 0;
   }
 
+  /** True if a value is a number, with or without a unit of time. */
+  get hasDuration(): boolean {
+    return [...this.#values].some((value) => /^[\d.]+[smhd]?$/.test(value) && this.#placeholders.has(value));
+  }
+
   /** Replaces a value in the place that makes it secret, if `replace` could leave it there. */
   replaceInPlace(secret: SecretValue): string {
     const value = secret.value.trim();
