@@ -46,6 +46,20 @@ for (const [choice, arrows, layout, added] of [
     },
   );
 
+test("the form refuses a number of workers that is not whole, or too large", async ({ page }) => {
+  await open(page);
+  await chooseFromMenu(page, "cluster", "New cluster");
+  const workers = page.getByRole("dialog").getByLabel("Workers");
+  for (const typed of ["1,5", "1.5", "", "9999"]) {
+    await workers.fill(typed);
+    await workers.press("Enter");
+    await expect(workers).toHaveJSProperty("validity.customError", true);
+  }
+  await workers.fill("1");
+  await workers.press("Enter");
+  await expect.poll(() => layoutOf(page)).toMatch(/^(?!.*worker-2).*worker-1$/);
+});
+
 test("the page and a figure explain a contradictory controlPlane", async ({ page }) => {
   for (const prefix of ["", "figure&"]) {
     await page.goto(`/?${prefix}controlPlane=managed&cloud=false`);

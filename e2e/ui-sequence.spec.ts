@@ -4,6 +4,7 @@ import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { test } from "./fixtures/tab";
 import { open, runFor } from "./fixtures/page";
+import { shell } from "./fixtures/shell";
 
 test("steps through a scale-up row by row, and shows an arrow's request", async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
@@ -31,4 +32,12 @@ test("steps through a scale-up row by row, and shows an arrow's request", async 
 
   await page.locator("[data-lane^=kube-scheduler]").press("Enter");
   await expect(page.locator("[data-component$=kube-scheduler]")).toBeVisible();
+});
+
+test("says why a command has no arrows, and offers its messages", async ({ page }) => {
+  await open(page, "/?view=sequence");
+  await shell(page, "kubectl exec deploy/web -- hostname");
+  await expect(page.getByText("no component has made a decision")).toBeVisible();
+  await page.getByRole("button", { name: "Show every message" }).click();
+  await expect(page.locator("[data-arrow]").first()).toBeVisible();
 });

@@ -501,6 +501,21 @@ describe("Apply", () => {
     });
   });
 
+  it.each([
+    ["read", 2, "helm status NAME", true],
+    ["deleted", 1, "kubectl delete deployment NAME", false],
+    ["unchanged", 2, "kubectl delete deployment NAME", false],
+    ["scaled", 2, "kubectl scale deployment NAME --replicas=0", false],
+    ["back", 2, "helm rollback NAME", false],
+    ["gone", 1, "helm uninstall NAME", false],
+  ])("of the release %s, run %i times, still holds after '%s': %s", async (name, times, line, holds) => {
+    const { id } = openChart(named(name));
+    for (let i = 0; i < times; i++) expect(await filesApi.apply()).toEqual({ code: 0 });
+    const { applied } = useLastApply.getState()[id]!;
+    expect(await type(line.replace("NAME", name))).toMatchObject({ code: 0 });
+    expect(await send({ t: "still-applied", applied: applied! })).toBe(holds);
+  });
+
   it("lets a hook change a field that no update may change", async () => {
     const job = (command: string): string => `apiVersion: batch/v1
 kind: Job
