@@ -1,7 +1,10 @@
 /** A student's way through a lab: write, test, watch a failure, correct it, and reload. */
 // Covers: app/ui/learn/labs, app/ui/core/labs, app/labs
+import { readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
+import { drop } from "./fixtures/drop";
 import { faults } from "./fixtures/faults";
+import { open, settled } from "./fixtures/page";
 
 const WEB = `apiVersion: apps/v1
 kind: Deployment
@@ -235,4 +238,22 @@ test("a failure of a chart leads to its template's line, also from the watched r
   await expectResult(page, "releases", "passed");
   await page.locator("[data-action=apply-files]").click();
   await expect(page.locator("[data-apply-output]")).toContainText(/NAME: webshop.*STATUS: deployed/s);
+});
+
+test("a changed lab replaces the open one only after a question", async ({ page }) => {
+  const source = readFileSync("e2e/combinations/lab.txt", "utf8");
+  const lab = page.locator("[data-lab][data-ready=true]");
+  await open(page);
+  await drop(page, { "lab.md": source });
+  await lab.waitFor();
+  for (const [answer, task] of [
+    ["Cancel", "Create the ConfigMap"],
+    ["Replace", "Add the ConfigMap"],
+  ] as const) {
+    await drop(page, { "lab.md": source.replace("Create the", "Add the") });
+    await expect(page.getByRole("alertdialog")).toBeVisible();
+    await settled(page);
+    await page.getByRole("alertdialog").getByRole("button", { name: answer }).click();
+    await expect(lab).toContainText(task);
+  }
 });

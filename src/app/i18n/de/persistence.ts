@@ -118,6 +118,10 @@ export const persistence: PersistenceMessages = {
     otherVersion: "Eine neuere Version von Kubarium nutzt den Speicher des Browsers",
     advice:
       "Öffne die Datei oder ihren Link erneut, nachdem du diesen Tab geschlossen oder neu geladen hast.",
+    replaces:
+      "In diesem Browser ist eine andere Version mit diesem Titel gespeichert. „Abbrechen“ behält sie.",
+    hasSolutions: "Die gespeicherte Version dieses Labs wurde geöffnet",
+    hasSolutionsWhy: "Sie enthält die Lösungen. Der geöffnete Link oder die Datei enthält keine.",
   },
   notText: "Das ist kein Text in UTF-8 oder UTF-16.",
   isEmpty: "Die Datei ist leer. Lade oder kopiere sie erneut.",

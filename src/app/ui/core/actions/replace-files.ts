@@ -2,6 +2,7 @@
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
 import { WORKSTATION_HOME } from "../../../../shared/contracts/folders";
 import { folderMessages } from "../../../i18n/folders";
+import type { LayerOf } from "../navigation/layers";
 import { closeLayer, onLayerClosed, openLayer } from "../navigation/navigation";
 import { send } from "../session/session-transport";
 
@@ -11,7 +12,10 @@ let decline: (() => void) | undefined;
 onLayerClosed("confirmation", () => decline?.());
 
 /** Resolves to true at once if there are no names. */
-export function mayReplace(names: readonly string[]): Promise<boolean> {
+export function mayReplace(
+  names: readonly string[],
+  options?: Pick<LayerOf<"confirmation">, "hint" | "outlastsSession">,
+): Promise<boolean> {
   if (names.length === 0) return Promise.resolve(true);
   closeLayer("confirmation");
   const { label, hint } = folderMessages().replace;
@@ -22,7 +26,7 @@ export function mayReplace(names: readonly string[]): Promise<boolean> {
       closeLayer("confirmation");
     };
     const subject = names.slice(0, MAX_NAMED).join(", ") + (names.length > MAX_NAMED ? ", …" : "");
-    openLayer({ name: "confirmation", subject, label, hint: hint(names.length), confirm });
+    openLayer({ name: "confirmation", subject, label, hint: hint(names.length), confirm, ...options });
   });
 }
 

@@ -1,6 +1,7 @@
 import { IDBFactory, IDBObjectStore } from "fake-indexeddb";
 import { createStore, get, set } from "idb-keyval";
-import { beforeEach, expect, it, vi } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { withoutSolutions } from "../../../lessons/format/read-lab";
 import type * as LabSource from "./lab-source";
 
 const local = new Map<string, string>();
@@ -95,6 +96,44 @@ it("never overwrites a list in a later format", async () => {
   await tab.keepOwnLab(tab.read("A"));
   expect(await get("own-labs", database())).toEqual({ format: 2 });
   expect(tab.toasts()).toEqual([expect.stringContaining("A newer version")]);
+});
+
+describe("a lab with the title of a stored one", () => {
+  const WHOLE = `${sourceOf("Mine")}~~~solution a.yaml\nkind: Pod\n~~~\n`.replaceAll("\n", "\r\n");
+
+  /** @returns the stored text afterwards. Without an answer, a question would never end. */
+  async function receive(source: string, answer?: "replace" | "cancel"): Promise<string | undefined> {
+    const tab = await openTab();
+    const { closeLayer, getLayer, resetNavigation } = await import("../navigation/navigation");
+    const loaded = tab.readOwnLab({ name: "lab.md", source });
+    if ("problems" in loaded) throw new Error(JSON.stringify(loaded.problems));
+    const receiving = tab.receiveOwnLab(loaded);
+    if (answer) await vi.waitFor(() => expect(getLayer("confirmation")?.subject).toBe("Mine"));
+    // The drop has closed the open lab, whose cluster now leaves the stage.
+    resetNavigation();
+    if (answer === "replace") getLayer("confirmation")?.confirm();
+    closeLayer("confirmation");
+    await receiving;
+    const opened = (await tab.loadLab(loaded.key))?.file?.source;
+    expect((await (await openTab()).loadLab(loaded.key))?.file?.source).toBe(opened);
+    return opened;
+  }
+
+  it("replaces another text only after a question", async () => {
+    expect([await receive(WHOLE), await receive(WHOLE)]).toEqual([WHOLE, WHOLE]);
+    expect(await receive(sourceOf("Mine", 10), "cancel")).toBe(WHOLE);
+    expect(await receive(WHOLE.replace("Pod", "Job"), "cancel")).toBe(WHOLE);
+    expect(await receive(sourceOf("Mine", 10), "replace")).toBe(sourceOf("Mine", 10));
+  });
+
+  it("gains solutions without a question, and keeps them if the students' link is opened", async () => {
+    const linked = withoutSolutions(WHOLE);
+    expect([await receive(linked), await receive(WHOLE), await receive(linked)]).toEqual([
+      linked,
+      WHOLE,
+      WHOLE,
+    ]);
+  });
 });
 
 it("prefers a dropped correction to the carried lab after a reload, but not to another file's", async () => {

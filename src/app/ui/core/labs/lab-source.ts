@@ -1,7 +1,7 @@
 /** Loads a built-in lab, or a teacher's own that this browser has opened before. */
 import type { Lab } from "../../../lessons/format/lab";
 import type { Problem } from "../../../lessons/format/problem";
-import { isLabFile, readLab } from "../../../lessons/format/read-lab";
+import { isLabFile, readLab, withoutSolutions } from "../../../lessons/format/read-lab";
 import { findLab } from "../../../lessons/units/labs";
 import { useLanguage } from "../actions/language";
 import { OwnFiles, ownKeyOf, type OwnFile } from "./own-files";
@@ -23,6 +23,8 @@ export function readOwnLab(file: OwnFile): LoadedLab | { readonly problems: read
 const ownFiles = new OwnFiles<LoadedLab>("own-labs", isLabFile, readOwnLab);
 
 export const keepOwnLab = (loaded: LoadedLab): Promise<void> => ownFiles.keep(loaded);
+export const receiveOwnLab = (loaded: LoadedLab): Promise<void> =>
+  ownFiles.receive(loaded, loaded.lab.title, withoutSolutions);
 export const useStoredLabs = ownFiles.useStored;
 export const carriedLabs = (): readonly LoadedLab[] => ownFiles.carried();
 export const currentCarriedLabs = (): readonly LoadedLab[] => ownFiles.currentCarried();

@@ -2,8 +2,10 @@
 import { create } from "zustand";
 import { deepEqual } from "../../../../shared/data/deep-equal";
 import { hex8, twoHashes } from "../../../../shared/encoding/hash";
+import { normalizeNewlines } from "../../../../shared/text/newlines";
 import { persistenceMessages } from "../../../i18n/persistence";
 import type { Problem } from "../../../lessons/format/problem";
+import { mayReplace } from "../actions/replace-files";
 import { carriedContent } from "../navigation/page-source";
 import { trackWork } from "../scheduling/pending-work";
 import { requestPersistence } from "../settings/persistent-storage";
@@ -24,9 +26,14 @@ export const isOwnKey = (key: string): boolean => /^own-[\da-f]{16}$/.test(key);
 
 type Reader<Loaded> = (file: OwnFile) => Loaded | { readonly problems: readonly Problem[] };
 
+/** The stored files of each list that has been read. */
+const useLists = create<Readonly<Record<string, readonly KeptFile[] | undefined>>>()(() => ({}));
+
+const useList = (list: string): readonly KeptFile[] | undefined => useLists((lists) => lists[list]);
+
 export class OwnFiles<Loaded extends { readonly key: string; readonly file?: OwnFile }> {
   /** The stored files, or undefined until they are read. A component that lists files subscribes to it. */
-  readonly useStored = create<readonly KeptFile[] | undefined>()(() => undefined);
+  readonly useStored: () => readonly KeptFile[] | undefined;
   readonly #storageKey: string;
   readonly #isOfKind: (source: string) => boolean;
   readonly #read: Reader<Loaded>;
@@ -38,6 +45,7 @@ export class OwnFiles<Loaded extends { readonly key: string; readonly file?: Own
   #queue = Promise.resolve();
 
   constructor(storageKey: string, isOfKind: (source: string) => boolean, read: Reader<Loaded>) {
+    this.useStored = useList.bind(undefined, storageKey);
     this.#storageKey = storageKey;
     this.#isOfKind = isOfKind;
     this.#read = read;
@@ -57,6 +65,25 @@ export class OwnFiles<Loaded extends { readonly key: string; readonly file?: Own
     await this.sync(file.name);
   }
 
+  /**
+   * Keeps a dropped or linked file, but asks before a stored text is lost. Afterwards, `load` finds one of the two.
+   * @param forStudents gives the text that a link for students holds
+   */
+  async receive(loaded: Loaded, title: string, forStudents = normalizeNewlines): Promise<void> {
+    await this.sync();
+    const stored = this.#stored(loaded.key);
+    if (!stored?.file || !loaded.file) return this.keep(loaded);
+    const [before, after] = [normalizeNewlines(stored.file.source), normalizeNewlines(loaded.file.source)];
+    const words = persistenceMessages().ownFile;
+    if (before === after || before === forStudents(after)) return this.keep(loaded);
+    if (after === forStudents(before)) {
+      toast("info", words.hasSolutions, words.hasSolutionsWhy);
+      return this.keep(stored);
+    }
+    // The file has closed the open lab or incident, whose cluster may still be leaving the stage.
+    if (await mayReplace([title], { hint: words.replaces, outlastsSession: true })) await this.keep(loaded);
+  }
+
   /** Stores this tab's files, and reads those of other tabs. A fault is reported for the file `name`. Never rejects. */
   sync(name?: string): Promise<void> {
     this.#queue = this.#queue.then(async () => {
@@ -66,7 +93,8 @@ export class OwnFiles<Loaded extends { readonly key: string; readonly file?: Own
         sent,
         (file) => this.#valid([file]).length > 0,
       );
-      if (!deepEqual(files, this.useStored.getState())) this.useStored.setState(files, true);
+      if (!deepEqual(files, useLists.getState()[this.#storageKey]))
+        useLists.setState({ [this.#storageKey]: files });
       if (fault === undefined) this.#unsaved = this.#unsaved.filter((file) => !sent.includes(file));
       if (name === undefined) return;
       const { storage, ownFile } = persistenceMessages();
@@ -110,7 +138,11 @@ export class OwnFiles<Loaded extends { readonly key: string; readonly file?: Own
   async load(key: string): Promise<Loaded | undefined> {
     if (!this.#opened.has(key)) await this.sync();
     const known = this.#opened.get(key) ?? this.currentCarried().findLast((one) => one.key === key);
-    return known ?? this.#valid(this.#kept().filter((file) => file.key === key))[0];
+    return known ?? this.#stored(key);
+  }
+
+  #stored(key: string): Loaded | undefined {
+    return this.#valid(this.#kept().filter((file) => file.key === key))[0];
   }
 
   #valid(files: readonly OwnFile[]): readonly Loaded[] {
@@ -120,6 +152,6 @@ export class OwnFiles<Loaded extends { readonly key: string; readonly file?: Own
   }
 
   #kept(): readonly KeptFile[] {
-    return this.useStored.getState() ?? [];
+    return useLists.getState()[this.#storageKey] ?? [];
   }
 }

@@ -163,6 +163,7 @@ type Overlay =
       readonly subject: string;
       readonly label: string;
       readonly hint?: string;
+      readonly outlastsSession?: true;
       readonly confirm: () => void;
     }
   | { readonly name: "sandbox"; readonly prompt: SandboxPrompt };

@@ -4,7 +4,7 @@ import { isCatalogFile } from "../../../lessons/format/read-catalog";
 import { isLabFile } from "../../../lessons/format/read-lab";
 import { ownCatalogs, readOwnCatalog } from "../../core/incidents/catalog-source";
 import { openIncident } from "../../core/incidents/open-incident";
-import { keepOwnLab, readOwnLab } from "../../core/labs/lab-source";
+import { readOwnLab, receiveOwnLab } from "../../core/labs/lab-source";
 import { openLab } from "../../core/labs/open-lab";
 import { attempt } from "../../core/actions/requests";
 import { hasLesson, setFragment } from "../../core/navigation/address";
@@ -40,15 +40,13 @@ const open = (entry: LessonEntry, step?: number): void =>
 function openLabFile(name: string, source: string): void {
   const read = readOwnLab({ name, source });
   if ("problems" in read) return rejectLessonFile(name, fileErrorsOf(source, read.problems));
-  void keepOwnLab(read);
-  openLab(read.key);
+  void receiveOwnLab(read).then(() => openLab(read.key));
 }
 
 function openCatalogFile(name: string, source: string): void {
   const read = readOwnCatalog({ name, source });
   if ("problems" in read) return rejectLessonFile(name, fileErrorsOf(source, read.problems));
-  void ownCatalogs.keep(read);
-  openIncident("", read.key);
+  void ownCatalogs.receive(read, read.catalog.title).then(() => openIncident("", read.key));
 }
 
 /**
