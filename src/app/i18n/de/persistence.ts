@@ -78,6 +78,7 @@ export const persistence: PersistenceMessages = {
   open: "Öffnen",
   delete: "Löschen",
   deleteOf: (name) => `Sitzung ${name} löschen`,
+  showOlder: "Ältere Sitzungen zeigen",
   deleteUnnamed: {
     label: "Sitzungen ohne Namen löschen…",
     question:

@@ -74,6 +74,7 @@ export const persistence = {
   open: "Open",
   delete: "Delete",
   deleteOf: (name: string) => `Delete the session ${name}`,
+  showOlder: "Show older sessions",
   deleteUnnamed: {
     label: "Delete untitled sessions…",
     question: "Delete all untitled sessions that are not open? You cannot undo this.",

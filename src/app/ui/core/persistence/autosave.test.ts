@@ -66,6 +66,17 @@ it("overwrites only the same session, even after a failed save", async () => {
   expect(texts()).toEqual(["first, longer", "second"]);
 });
 
+it("lists a save first, without reading all stored sessions again", async () => {
+  const older: StoredSessionInfo = { id: "older", name: "", saved: 1, span: 0, actions: 1 };
+  useAutosave.setState({ all: [older] });
+  for (const text of ["one", "two"]) {
+    setSession(20, text);
+    await autosaveNow();
+  }
+  const { all, own } = useAutosave.getState();
+  expect(all).toEqual([own?.kept, older]);
+});
+
 it("summarizes the actions of all branches, not just the current one", async () => {
   setSession(6, "tried");
   const { clock } = useCluster.getState();

@@ -92,7 +92,7 @@ async function tryStorage<T>(work: Promise<T>): Promise<T | undefined> {
 }
 
 export async function refreshSavedSessions(): Promise<void> {
-  const all = await tryStorage(listStoredSessions());
+  const all = embedded ? undefined : await tryStorage(listStoredSessions());
   if (all) useAutosave.setState({ all });
 }
 
@@ -140,8 +140,8 @@ async function write(session: number, snapshot: PendingSave): Promise<void> {
   if (kept && pendingSave === snapshot) pendingSave = undefined;
   if (kept && useCluster.getState().session === session)
     useAutosave.setState({ own: { session, kept }, offered: null });
-  // Bypass `tryStorage`: a successful read must not clear the write error.
-  useAutosave.setState({ all: await listStoredSessions().catch(() => useAutosave.getState().all) });
+  // Reading the list again would slow down each action, since no session is evicted.
+  if (kept) useAutosave.setState(({ all }) => ({ all: [kept, ...all.filter(({ id }) => id !== kept.id)] }));
 }
 
 /** The line shown below a saved session's name. */

@@ -25,6 +25,7 @@ import {
   autosaveNow,
   savedSessionSummary,
   openSavedSession,
+  refreshSavedSessions,
   rename,
   discardSavedSessions,
   discardUnnamedSessions,
@@ -233,8 +234,13 @@ function DeleteUnnamed(): ReactNode {
   );
 }
 
+/** Thousands of rows would take seconds to draw. */
+const ROWS_PER_STEP = 50;
+
 function Sessions(): ReactNode {
   const { all, own } = useAutosave();
+  const [count, setCount] = useState(ROWS_PER_STEP);
+  const shown = all.filter(({ name }, i) => i < count || name !== "");
   const ownId = useCluster(({ session }) => (own?.session === session ? own.kept.id : undefined));
   const chooser = useRef<HTMLInputElement>(null);
   const choose = (folder: boolean): void => {
@@ -247,9 +253,14 @@ function Sessions(): ReactNode {
       <h3 className="mb-2 font-semibold">{persistenceMessages().sessions}</h3>
       {all.length === 0 && <p className="m-0 text-mut">{persistenceMessages().none}</p>}
       <ul className="-m-1 grid max-h-72 list-none gap-2 overflow-auto p-1">
-        {all.map((kept) => (
+        {shown.map((kept) => (
           <Row key={kept.id} kept={kept} own={kept.id === ownId && kept.name === ""} />
         ))}
+        {shown.length < all.length && (
+          <li>
+            <Button onClick={() => setCount(count + ROWS_PER_STEP)}>{persistenceMessages().showOlder}</Button>
+          </li>
+        )}
       </ul>
       {all.filter(({ id, name }) => name === "" && id !== ownId).length > 1 && <DeleteUnnamed />}
       <p className="mb-0 mt-3 flex flex-wrap items-center gap-2">
@@ -290,7 +301,7 @@ function ImportClusterHelp(): ReactNode {
 
 export function ShareDialog(): ReactNode {
   useLayoutEffect(pausePlayback, []);
-  useEffect(() => void autosaveNow(), []);
+  useEffect(() => void autosaveNow().then(refreshSavedSessions), []);
   return (
     <ModalDialog
       title={text.keep.title}
