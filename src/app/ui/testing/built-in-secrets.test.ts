@@ -1,5 +1,8 @@
-/** A teacher is not asked about the Secrets of built-in lectures and lessons. */
+/** A teacher is not asked about the Secrets of built-in lectures, lessons, labs and incidents. */
 import { expect, it } from "vitest";
+import { incidentOf } from "../../incidents/numbers";
+import { loadBuiltInCatalog } from "../../lessons/incidents/built-in";
+import { loadBuiltInLabs } from "../learn/search/lab-index";
 import type { Move } from "../../lessons/format/move";
 import { LECTURES } from "../../lessons/units/lectures";
 import { builtInOpened } from "../core/session/built-in-content";
@@ -33,6 +36,30 @@ it("finds none of the teacher's own in a lesson's moves", () => {
     builtInOpened(lesson);
     const secrets = secretsOf(lesson.steps.flatMap(({ setup, moves }) => [...setup, ...moves]));
     return secrets.filter(isOwnSecret).map((secret) => ({ id, secret }));
+  });
+  expect(own).toEqual([]);
+});
+
+it("finds none of the teacher's own in a lab's setup, files and solutions", async () => {
+  const own = (await loadBuiltInLabs()).flatMap(({ key, lab }) => {
+    builtInOpened(lab);
+    const inFiles = [...lab.starterFiles, ...lab.tasks.flatMap(({ solution }) => solution)].flatMap(
+      ({ name, text }) => secretsInCommand({ type: "write-file", path: name, text }, () => ""),
+    );
+    return [...secretsOf(lab.setup), ...inFiles].filter(isOwnSecret).map((secret) => ({ key, secret }));
+  });
+  expect(own).toEqual([]);
+});
+
+it("finds none of the teacher's own in an incident's moves", async () => {
+  const catalog = await loadBuiltInCatalog("en");
+  const own = Array.from({ length: 80 }, (_, i) => incidentOf(catalog, i + 1)).flatMap((incident) => {
+    builtInOpened(incident);
+    const steps = [...incident.setup, ...incident.injection, ...incident.solution, ...incident.test];
+    const moves = steps.flatMap((step) => (step.kind === "move" ? step.move : []));
+    return secretsOf(moves)
+      .filter(isOwnSecret)
+      .map((secret) => ({ id: incident.id, secret }));
   });
   expect(own).toEqual([]);
 });

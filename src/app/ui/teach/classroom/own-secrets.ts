@@ -15,7 +15,7 @@ import { PASSWORD_MARK } from "../../core/session/password-mark";
 export type Secret = { readonly value: string } | { readonly text: string };
 
 /** Its values may come from any file, variable or Helm value, whatever their names. */
-const MAKES_SECRET = /\bcreate secret\b|\bkind: *["']?Secret\b[^]*(?:\{\{|\$)/;
+const MAKES_SECRET = /\bcreate secret\b|\bsecretGenerator:|\bkind: *["']?Secret\b[^]*(?:\{\{|\$)/;
 /** The usual ways to prepare a Secret's value in an earlier command. */
 const PREPARES_SECRET =
   /\b(?:echo|printf)\b[^\n;|&$]*(?:\|\s*base64(?! +(?:-d|--decode))|>\s*\S*(?:passw|secret|token))/i;
@@ -37,7 +37,10 @@ const valuesOrText = (values: readonly string[], text: string, isSecret: boolean
 
 function inFile(path: string, text: string): readonly Secret[] {
   const isBareValue = !STRUCTURED_FILE.test(path) && isSecretVariable(path.replace(/.*\//, ""));
-  return valuesOrText(secretsInText(text), text, isBareValue || MAKES_SECRET.test(text));
+  const values = secretsInText(text);
+  // As a text, a short value would be found in the prose of a built-in lesson.
+  if (isBareValue && values.length === 0 && /^\S+$/.test(text.trim())) return asSecrets([text.trim()]);
+  return valuesOrText(values, text, isBareValue || MAKES_SECRET.test(text));
 }
 
 const inLine = (line: string): readonly Secret[] =>

@@ -28,6 +28,7 @@ const history = (kept: number, ...commands: readonly Command[]): ClassEntry => (
   kept,
   entries: commands.map((command) => ({ at: 0, command })),
 });
+const typed = (text: string): Command => ({ type: "shell-input", id: "1", input: { kind: "text", text } });
 const HARMLESS = shell("kubectl get secrets");
 const CREATE = shell(`kubectl create secret generic db --from-literal=a=${VALUE}`);
 
@@ -77,9 +78,11 @@ it.each<[string, readonly Command[]]>([
     "an editor",
     [{ type: "shell-input", id: "1", input: { kind: "edited", text: `kind: Secret\ndata:\n  a: ${VALUE}` } }],
   ],
+  ["a prompt", [shell("docker login"), typed(VALUE)]],
+  ["pasted lines", [shell("cat > a.yaml"), ...["kind: Secret", "stringData:", `  a: ${VALUE}`].map(typed)]],
   [
-    "a prompt",
-    [shell("docker login"), { type: "shell-input", id: "1", input: { kind: "text", text: VALUE } }],
+    "a kustomization",
+    [withFile("kustomization.yaml", `secretGenerator:\n- name: db\n  literals:\n  - a=${VALUE}\n`)],
   ],
   ["the browser", [shell(`curl -d q=${VALUE} http://shop/ ${PASSWORD_MARK}`)]],
 ])("withholds a secret value from %s until the teacher agrees", async (_way, commands) => {
@@ -106,6 +109,19 @@ it("never sends a secret value that was undone before the class began", () => {
   expect([state.isWithheld, sent]).toEqual([false, [BEGIN, history(0, HARMLESS), STAND]]);
 });
 
+it("keeps a shared and undone secret value from the late joiners of a new class", async () => {
+  const { gate, state, write } = classWith(BEGIN);
+  state.isAllowed = true;
+  await write(history(0, HARMLESS, CREATE), STAND);
+  await write(history(1), STAND);
+  state.isAllowed = false;
+  gate.update();
+  const late: ClassEntry[] = [];
+  gate.log.read(0, (entry) => late.push(entry));
+  await write(STAND);
+  expect(late).toEqual([BEGIN, history(0, HARMLESS), STAND, STAND]);
+});
+
 it("withholds a slide's own text, and resumes with the next slide", async () => {
   const slide = { body: { markdown: `\`\`\`\npassword: ${VALUE}\n\`\`\``, isTitle: false } } as Slide;
   const { state, sent, write } = classWith();
@@ -122,5 +138,12 @@ it("sends a built-in lesson's secret value, but not another one during that less
   await write(history(0, shell(line)), STAND);
   expect(sent).toEqual([BEGIN, history(0, shell(line)), STAND]);
   await write(history(1, shell(line.replace("=tea", "=admin"))));
+  expect(state.isWithheld).toBe(true);
+});
+
+it("withholds a file's bare value that is also a word of a built-in lesson", async () => {
+  builtInOpened({ see: "The administrator logs in." });
+  const { state, write } = classWith(BEGIN);
+  await write(history(0, withFile("password.txt", "admin\n")));
   expect(state.isWithheld).toBe(true);
 });

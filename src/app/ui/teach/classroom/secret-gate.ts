@@ -24,8 +24,8 @@ export class SecretGate {
   #inHistory: { readonly index: number; readonly secret: Secret }[] = [];
   /** The secrets of the latest entry of each other type. */
   readonly #inTexts = new Map<ClassEntry["t"], readonly Secret[]>();
-  /** The secrets of the entries that the class has not received, including those that were undone. */
-  #unsent: Secret[] = [];
+  /** The secrets that the log has or is about to get, including those that were undone. */
+  #inLog: Secret[] = [];
   /** The history had a secret that was undone, which the slide's recording may still have. */
   #wasUndone = false;
 
@@ -46,7 +46,6 @@ export class SecretGate {
   update(): void {
     const entries = this.#entriesAfter(this.#read);
     this.#read = this.#source.last;
-    this.#unsent = [];
     for (const entry of entries) this.#scan(entry);
     const isRefused = (secrets: readonly Secret[]): boolean =>
       !this.#isAllowed() && secrets.some(isOwnSecret);
@@ -57,7 +56,7 @@ export class SecretGate {
     ]);
     if (this.#isWithheld && !wasWithheld) this.#withhold();
     else if (this.#isWithheld) this.#send(entries.filter(isNeutral));
-    else if (wasWithheld || isRefused(this.#unsent)) this.#sendCurrentState();
+    else if (wasWithheld || isRefused(this.#inLog)) this.#sendCurrentState();
     else this.#send(entries);
     if (this.#isWithheld !== wasWithheld) this.#onWithheld(this.#isWithheld);
   }
@@ -70,7 +69,7 @@ export class SecretGate {
 
   #scan(entry: ClassEntry): void {
     if (entry.t === "begin") {
-      [this.#history, this.#inHistory, this.#wasUndone] = [[], [], false];
+      [this.#history, this.#inHistory, this.#inLog, this.#wasUndone] = [[], [], [], false];
       this.#inTexts.clear();
     }
     if (entry.t !== "history") return void this.#inTexts.set(entry.t, secretsInTexts(entry));
@@ -81,7 +80,7 @@ export class SecretGate {
       const index = this.#history.push(added) - 1;
       for (const secret of secretsInCommand(added.command, (id) => this.#lineOf(id))) {
         this.#inHistory.push({ index, secret });
-        this.#unsent.push(secret);
+        this.#inLog.push(secret);
       }
     }
   }
@@ -114,6 +113,7 @@ export class SecretGate {
   #sendCurrentState(): void {
     const [begin, ...rest] = this.#entriesAfter(0);
     if (begin?.t !== "begin") return;
+    this.#inLog = this.#inHistory.map(({ secret }) => secret);
     this.#send([
       this.#wasUndone ? { ...begin, recording: undefined } : begin,
       ...rest.filter(({ t }) => t === "recording" && !this.#wasUndone),
