@@ -7,6 +7,7 @@ import { openLesson, showLessonList, toStep } from "../learn/lessons/player";
 import { usePlayer } from "../learn/lessons/player-state";
 import "../learn/lessons/publish-board";
 import { useBoard } from "../core/session/board";
+import { startNewClass } from "../core/session/class-run";
 import { currentScene, useCluster } from "../core/scene/cluster-store";
 import { browse, inspect, openLayer, useNavigation } from "../core/navigation/navigation";
 import { openSession, startSession } from "../core/session/stage";
@@ -64,6 +65,15 @@ it("keeps an incident's setup out of Undo, of the session's summary and of the s
   showLessonList();
   await openSession(await send({ t: "save" }));
   expect(useCluster.getState().clock.marks.map((mark) => mark.setup)).toEqual([true, true, undefined]);
+});
+
+it("puts an open question to a new class under a new id, so that no earlier vote counts", async () => {
+  await open("lesson", "## Guess", block("question", "Which one?", "", "- [x] This", "- [ ] That"));
+  const questionId = (): string | undefined => useBoard.getState().board?.question?.id;
+  const first = questionId();
+  startNewClass();
+  expect([first, questionId()]).toEqual([expect.any(String), expect.any(String)]);
+  expect(questionId()).not.toBe(first);
 });
 
 it("judges by output, points out wrong actions, and closes the panels for the next step", async () => {

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import {
+  adoptClass,
   elapsedInClass,
   endClassIfIdle,
   noteClassActivity,
@@ -39,6 +40,14 @@ it("starts a new class when a deck is presented again from its start, but not on
   slidePresented("helm", 0, true);
   expect(classId()).not.toBe(rehearsal);
   expect([elapsedInClass(), useClassRun.getState().sharesSecrets]).toEqual([0, null]);
+});
+
+it("keeps the consent for its own class, and takes it to no other", () => {
+  shareSecrets(true);
+  adoptClass(classId());
+  expect(useClassRun.getState().sharesSecrets).toBe(true);
+  adoptClass("another");
+  expect(useClassRun.getState()).toMatchObject({ id: "another", sharesSecrets: null });
 });
 
 it("ends a class after an hour without activity", () => {

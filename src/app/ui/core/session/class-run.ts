@@ -13,7 +13,7 @@ interface DeckRun {
 }
 
 interface ClassRun {
-  /** Part of the id of each slide's question, so that a vote counts in no other class. */
+  /** Part of the id of each question, so that a vote counts in no other class. */
   readonly id: string;
   /** The wall time of the latest activity. */
   readonly activeAt: number;
@@ -60,8 +60,10 @@ useClassRun.subscribe(store);
 /** Earlier votes no longer count, the timer restarts, and secret values need a new consent. */
 export const startNewClass = (): void => set(newRun(get().deck));
 
-/** Continues the class that another page leads. */
-export const adoptClass = (id: string): void => set({ id });
+/** Continues the class that another page leads. The consent was given for this page's class. */
+export function adoptClass(id: string): void {
+  if (id !== get().id) set({ id, sharesSecrets: null });
+}
 
 export function endClassIfIdle(): void {
   if (isOver(get())) startNewClass();

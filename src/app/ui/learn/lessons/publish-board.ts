@@ -3,6 +3,7 @@ import type { Board, Goals } from "../../../class/board";
 import { isBreakQuestion, type Step } from "../../../lessons/format/lesson";
 import { withNames } from "../../../lessons/judge/check-evaluator";
 import { hideCause, publishLessonContent, type LessonContent } from "../../core/session/board";
+import { useClassRun } from "../../core/session/class-run";
 import { speakerNotesOf } from "./follow-up";
 import { currentStepOf, usePlayer, type PlayerState } from "./player-state";
 
@@ -46,7 +47,8 @@ function boardUpdateOf(state: PlayerState): LessonContent {
     question:
       question !== undefined && ready
         ? {
-            id: questionId,
+            // A resumed step keeps its own id, also in a later class.
+            id: `${useClassRun.getState().id}-${questionId}`,
             text: interpolate(question.text),
             answers: question.answers.map(({ text }) => interpolate(text)),
             right: phase === "why" ? right : null,
@@ -78,11 +80,19 @@ const isUnresolved = ({ playing, phase }: PlayerState): boolean =>
   playing?.lesson.kind === "incident" && phase !== "why";
 
 let last = "";
-usePlayer.subscribe((state, before) => {
-  if (isUnresolved(state) !== isUnresolved(before)) hideCause("written", isUnresolved(state));
+
+function publish(state: PlayerState): void {
   const now = boardUpdateOf(state);
   const text = JSON.stringify(now);
   // Most player state changes do not affect the board.
   if (text !== last) publishLessonContent(now);
   last = text;
+}
+
+usePlayer.subscribe((state, before) => {
+  if (isUnresolved(state) !== isUnresolved(before)) hideCause("written", isUnresolved(state));
+  publish(state);
+});
+useClassRun.subscribe(({ id }, before) => {
+  if (id !== before.id && usePlayer.getState().playing) publish(usePlayer.getState());
 });
