@@ -35,7 +35,8 @@ interface Served {
 async function serving(line: string, act: (served: Served) => Promise<void>): Promise<void> {
   const [command = "", ...args] = line.split(" ");
   const cwd = command === "npm" ? "." : folder;
-  const env = { ...process.env, PATH: `${path.join(folder, "bin")}:${process.env["PATH"]}` };
+  const PATH = `${path.join(folder, "bin")}:${process.env["PATH"]}`;
+  const env = { ...process.env, PATH, XDG_STATE_HOME: folder };
   // npm spawns subprocesses, so start a process group that can be killed as a whole.
   const server = spawn(command, args, { cwd, env, stdio: ["ignore", "pipe", "inherit"], detached: true });
   const ended = once(server, "close");
@@ -58,7 +59,8 @@ async function serving(line: string, act: (served: Served) => Promise<void>): Pr
 
 /** Opens the server's page and pauses its cluster. */
 async function open(page: Page, { said }: Served): Promise<void> {
-  await page.goto(/http:\S+#key=\S+/.exec(said)?.[0] ?? "");
+  // A class's server first prints the students' address, which also has a key.
+  await page.goto(/(?<!The class opens +)http:\S+#key=\S+/.exec(said)?.[0] ?? "");
   await page.evaluate(() => kubarium.ready);
   await page.evaluate(() => kubarium.pause());
 }

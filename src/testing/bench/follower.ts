@@ -30,7 +30,9 @@ async function withClassServer<T>(
     "--host",
     "127.0.0.1",
   ];
-  const server = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
+  // Keeps the seed of the students' key out of the user's home.
+  const env = { ...process.env, XDG_STATE_HOME: path.resolve("node_modules/.cache/class-state/bench") };
+  const server = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"], env });
   try {
     let output = "";
     for await (const chunk of server.stdout.iterator({ destroyOnReturn: false }))
