@@ -29,7 +29,10 @@ export async function addStream(
   } catch (error) {
     const code = error instanceof JetStreamApiError ? error.code : undefined;
     // The account has a lower limit, which then applies in place of the default.
-    if (code === TOO_MANY_CONSUMERS) return void (await streams.add(config));
+    if (code === TOO_MANY_CONSUMERS) {
+      await streams.add(config);
+      return;
+    }
     if (code !== OTHER_CONFIGURATION) throw error;
     // A limit that an operator has set stays. Older servers cannot change it, but have no default either.
     const { config: existing } = await streams.info(config.name);

@@ -48,8 +48,7 @@ export class LogServer {
     const server = role === "teacher" ? this.#teachers : this.#devices;
     server.handleUpgrade(request, socket, head, (opened) => {
       opened.on("pong", () => this.#missed.delete(opened));
-      // Kept alive by the socket's listeners.
-      void new Member(opened, role, this.#store);
+      new Member(opened, role, this.#store).listen();
     });
     return true;
   }

@@ -49,6 +49,11 @@ export class Member {
     this.#role = role;
     this.#store = store;
     this.#rateLimiter = rateLimiterFor(role);
+  }
+
+  /** The socket's listeners keep this member alive. */
+  listen(): void {
+    const socket = this.#socket;
     socket.on("message", (data: Buffer, isBinary: boolean) => {
       if (socket.readyState !== socket.OPEN) return;
       if (!this.#rateLimiter.take()) socket.close(POLICY, "too many messages");
@@ -57,7 +62,7 @@ export class Member {
     });
     socket.on("close", () => this.#leave());
     socket.on("error", () => socket.terminate());
-    this.#send({ t: "hello", life: store.instanceId });
+    this.#send({ t: "hello", life: this.#store.instanceId });
   }
 
   get isConnected(): boolean {

@@ -266,9 +266,10 @@ type Update = Pick<RequestOf<"led">, "kept" | "entries" | "stand">;
 async function update(news: Update): Promise<void> {
   if (useLockstep.getState().otherEngine !== null) return;
   const applied = ask({ t: "led", ...news, places: currentPodPlaces(useCluster.getState().folded) });
-  if (followed?.phase !== "opening" || followed.isIntact) return void (await applied);
-  useLockstep.setState({ isStarting: true });
-  await applied.finally(() => useLockstep.setState({ isStarting: false }));
+  if (followed?.phase === "opening" && !followed.isIntact) {
+    useLockstep.setState({ isStarting: true });
+    await applied.finally(() => useLockstep.setState({ isStarting: false }));
+  } else await applied;
 }
 
 async function begin({ recording, ...cluster }: Beginning, news: Update): Promise<void> {
