@@ -33,7 +33,8 @@ export const deckEditor: DeckEditorMessages = {
     replaced: (now, before) =>
       `Diese Folie setzt jetzt den Cluster von „${now}“ fort, statt den von „${before}“.`,
     edited: (title) =>
-      `Diese Folie setzt den Cluster von „${title}“ fort, der sich geändert hat. Öffne sie, um ihre Schritte zu prüfen.`,
+      `Diese Folie setzt den Cluster von „${title}“ fort, der sich geändert hat. ` +
+      "Öffne sie, um ihre Schritte zu prüfen.",
     restore: "Zurückändern",
     accept: "Änderung behalten",
   },

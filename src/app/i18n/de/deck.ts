@@ -13,7 +13,7 @@ export const deck: DeckMessages = {
   opening: "Die Folie wird geöffnet",
   fromScript: "Geöffnete Präsentation",
   fromOtherTab: (title) => `${title} (aus einem anderen Tab)`,
-  copyOf: (title) => `${title} (Kopie)`,
+  duplicateTitle: (title) => `${title} (Kopie)`,
   version: (fileName, number) => `${fileName} (frühere Version ${number})`,
   losesCaptions: (title, count) =>
     `Das entfernt ${count === 1 ? "1 eigenen Text" : `${count} eigene Texte`} von „${title}“. Fortfahren?`,
@@ -64,7 +64,6 @@ export const deck: DeckMessages = {
     refused: (name) => `Das Bild „${name}“ wurde nicht hinzugefügt`,
     readOnly: "Diese Präsentation ist schreibgeschützt. Kopiere sie zuerst in deine Präsentationen.",
     noSlide: "Wähle zuerst eine Folie, oder füge eine hinzu.",
-    badZip: "Die Zip-Datei ist beschädigt oder verschlüsselt. Entpacke sie, und lege den Ordner hier ab.",
     faults: {
       format: "Eine Präsentation nimmt nur PNG-, JPEG-, WebP- und SVG-Dateien an.",
       damaged: "Die Datei ist unvollständig oder beschädigt.",

@@ -13,7 +13,7 @@ export const deck = {
   opening: "Opening the slide",
   fromScript: "Opened deck",
   fromOtherTab: (title: string) => `${title} (from another tab)`,
-  copyOf: (title: string) => `${title} (copy)`,
+  duplicateTitle: (title: string) => `${title} (copy)`,
   version: (fileName: string, number: number) => `${fileName} (earlier version ${number})`,
   losesCaptions: (title: string, count: number) =>
     `This removes ${count === 1 ? "1 caption" : `${count} captions`} that you wrote on “${title}”. Continue?`,
@@ -61,7 +61,6 @@ export const deck = {
     refused: (name: string) => `The image “${name}” was not added`,
     readOnly: "This deck is read-only. First copy it to your decks.",
     noSlide: "First choose or add a slide.",
-    badZip: "The zip file is damaged or encrypted. Unpack it, and drop the folder.",
     faults: {
       format: "A deck takes only PNG, JPEG, WebP and SVG files.",
       damaged: "The file is incomplete or damaged.",

@@ -17,9 +17,11 @@ const withValues = (
       const value = valueOf(slide, index);
       if (!slide.continues || value === undefined) return edited;
       const at = slide.lines.first - 1 + slide.continues.row;
+      // A line that begins with "Cluster: from" is prose.
+      const row = (edited[at] ?? "").replace(/cluster/i, "cluster");
       return edited.with(
         at,
-        (edited[at] ?? "").replace(/\b(?:previous|from)\b.*/, () => value),
+        row.replace(/\b(?:previous|from)\b.*/, () => value),
       );
     }, rows),
   );

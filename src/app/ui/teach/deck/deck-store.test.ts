@@ -217,6 +217,13 @@ describe("a slide that continues another", () => {
   const changes = (tab: Tab): unknown[] =>
     tab.listedDeck().slides.map((one) => tab.startChangeOf(tab.listedDeck(), one));
 
+  it("keeps its source if a word processor has capitalized its line", async () => {
+    const tab = await openTab();
+    await tab.addPastedDeck([A, slide("b", "Cluster: previous")].join("\n\n"));
+    await tab.addSlide(tab.listedDeck().id, { text: slide("x"), attachments: {} }, 1);
+    expect(links(tab)).toEqual(["a", "x", "b a"]);
+  });
+
   it.each([
     [1, ["a", "x", "b a", "c b"]],
     [2, ["a", "b a", "x", "c b"]],

@@ -105,7 +105,7 @@ export function addPastedDeck(text: string): Promise<void> {
 /** A copy of a file stays external, so that its controllers still need consent. */
 export async function duplicateDeck({ text, attachments, images, kind, origin, name }: Deck): Promise<void> {
   await loadDeck();
-  const title = unusedTitle(kind === "built-in" ? deckMessages().copyOf(name) : name);
+  const title = unusedTitle(kind === "built-in" ? deckMessages().duplicateTitle(name) : name);
   await addDeck({
     text: title === name ? text : withTitle(text, title),
     attachments,

@@ -102,7 +102,9 @@ export function IsolationContent(props: ContentProps & { readonly choice: Choice
   return (
     <div className="opened pod-inside isolation" data-inside-pod={`${namespace}/${name}`}>
       <Header name={name} pod={pod} before={before} container={container?.name}>
-        {canCrash && pod && container && <FaultButton fault="crash" {...{ pod, container, showsActual }} />}
+        {canCrash && pod && container && (
+          <FaultButton fault="crash" pod={pod} container={container} showsActual={showsActual} />
+        )}
         {pod && (pod.containers.length > 1 || (pod.isolation && !container)) && (
           <ContainerChooser pod={pod} current={container?.name} choice={choice} />
         )}
