@@ -382,6 +382,11 @@ test("a custom lesson file is validated, played, and shared as a link", async ({
   const link = onTestServer(await page.title());
   await page.goto("about:blank");
   await page.goto(link);
+  // The last step can be left unsolved, since its goal may be faulty.
+  await panel(page).getByRole("button", { name: "Skip" }).click();
+  await expect(panel(page)).not.toContainText("<b>Look.</b>");
+  await page.goto("about:blank");
+  await page.goto(link);
   await panel(page).getByRole("button", { name: "Let 2 minutes pass" }).click();
   await expect(panel(page)).toContainText("Lesson complete.");
 });

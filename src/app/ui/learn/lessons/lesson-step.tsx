@@ -133,6 +133,7 @@ export function StepNavigation({ state }: Props): ReactNode {
   const skipStep = (): void => {
     if (ending !== undefined) showRecap(ending);
     else if (following) open(following);
+    else if (isLast) showLessonList();
     else attempt(skip, toStep(step + 1));
   };
   return (
@@ -143,7 +144,7 @@ export function StepNavigation({ state }: Props): ReactNode {
       <Button tone="plain" onClick={() => attempt(again, toStep(step))}>
         <RotateCcw size="1em" aria-hidden /> {again}
       </Button>
-      <Button tone="plain" disabled={isLast && ending === undefined && !following} onClick={skipStep}>
+      <Button tone="plain" onClick={skipStep}>
         {skip} <ChevronRight size="1.1em" aria-hidden />
       </Button>
     </div>
