@@ -32,6 +32,8 @@ export interface Goals {
     readonly text: string;
     /** The goal's condition, in the syntax of lesson files. */
     readonly condition: string;
+    /** The lesson has an error at this condition, which is then never met. */
+    readonly isFaulty?: true;
   }[];
   /** Values of the placeholders in braces. */
   readonly names: Readonly<Record<string, string | number | boolean | undefined>>;

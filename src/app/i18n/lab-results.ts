@@ -181,6 +181,7 @@ function observedText(failure: Extract<Failure, { kind: "expectation" }>, test: 
   if (step?.kind !== "expectation") return "";
   const { left, comparison, when } = step.condition;
   const words = messages();
+  if (step.condition.isFaulty) return words.faultyCondition(step.line);
   if (failure.isOverdue) return words.overdue(exactSpanText(elapsed ?? 0));
   const property = left.kind === "read" ? `${withNames(left.name, failure.names)}.${left.property}` : "";
   const describe = (): string => {

@@ -1,10 +1,13 @@
 /** Conditions on real commands that fail, print nothing, or write to standard error. */
 import { expect, it } from "vitest";
+import { readLab } from "../../app/lessons/format/read-lab";
+import { assertDefined } from "../../shared/assert";
 import { labFrom, messageOf } from "./lab-suite";
 
 const FILE = "{ apiVersion: v1, kind: ConfigMap, metadata: { name: mine }, data: { a: b } }";
 const HEAD =
-  "---\nformat: 1\nkind: lab\ntitle: T\nminutes: 1\ncluster: { masters: 1, workers: 0, workload: none, traffic: 0 }\n---\n";
+  "---\nformat: 1\nkind: lab\ntitle: T\nminutes: 1\n" +
+  "cluster: { masters: 1, workers: 0, workload: none, traffic: 0 }\n---\n";
 const ABSENT = "kubectl get deployment api";
 const EMPTY = "kubectl get configmap mine -o jsonpath={.data.limit}";
 const FAILED = 'The test\'s command failed: Error from server (NotFound): deployments.apps "api" not found.';
@@ -22,6 +25,14 @@ it.each([
   [`${ABSENT} -o json | jq .spec is ""`, FAILED],
   [`${ABSENT} -o name | grep web is ""`, FAILED],
   [`${ABSENT} fails with Forbidden`, FAILED],
+  [`${ABSENT} 2>&1 prints api`, FAILED],
+  [`${ABSENT} -o yaml 2>&1 | grep -c privileged is 0`, "command failed"],
+  [`${ABSENT} -o yaml 2>/dev/null | grep privileged is ""`, "command failed"],
+  [`${ABSENT} -o jsonpath={..privileged} 2>/dev/null is ""`, "command failed"],
+  [`kubectl get configmap mine -o name | ${ABSENT} | grep web is ""`, FAILED],
+  ["kubectl get configmap mine -o json | jq .data.user is not root", "The test got: null"],
+  ["kubectl get configmap mine --no-headers -o custom-columns=U:.data.user is not root", "got: <none>"],
+  ["kubectl get configmap mine -o go-template={{.data.user}} is not root", "got: <no value>"],
   [`${EMPTY} is not ${ABSENT}`, FAILED],
   ['kubectl logs api prints "not found"', "command failed"],
   ["kubectl get configmap mine fails", "succeeded, but must fail"],
@@ -38,7 +49,12 @@ it("passes the conditions that ask for a failure, an error's text or empty outpu
     `${ABSENT} fails`,
     `${ABSENT} fails with "api"`,
     `${ABSENT} prints NotFound`,
-    `${ABSENT} 2>&1 prints api`,
+    `${ABSENT} 2>&1 prints deployments.apps`,
+    `${ABSENT} 2>&1 | grep NotFound prints NotFound`,
+    "kubectl get configmap mine -o json | jq .data.user is null",
+    "kubectl get configmap mine -o json | jq .data.user prints null",
+    `kubectl get configmap mine -o json | jq '.data | keys' | grep "x|y" | sort is ""`,
+    'kubectl get configmap mine | grep $(echo web | cat) is ""',
     `${ABSENT} 2>/dev/null is ""`,
     `${EMPTY} is ""`,
     `${EMPTY} prints ""`,
@@ -58,4 +74,12 @@ it("binds no error to a name, and does not compare two missing values", async ()
     messageFor(`let value be ${command}`, expectation(`${command} is "{value}"`));
   expect(await same(ABSENT)).toContain("failed: Error from server (NotFound)");
   expect(await same(EMPTY)).toContain(MISSING);
+});
+
+it("names the line of a stored lab's condition that is too long, and never meets it", async () => {
+  const row = expectation(`kubectl get pods does not print ${"x".repeat(1000)}`);
+  const { lab } = readLab(`${HEAD}## Task\nid: a\n~~~test\n${row}\n~~~\n`);
+  expect(await messageOf(assertDefined(lab, "the lab is refused"), "a", FILE)).toContain(
+    "condition in line 11",
+  );
 });

@@ -120,6 +120,9 @@ export const labResults: LabResultMessages = {
   theValue: "Der Wert",
   noValue: (subject) => `${subject} fehlt.`,
   noOtherValue: "Der Vergleichswert fehlt.",
+  faultyCondition: (line) =>
+    `Die Bedingung in Zeile ${line} hat einen Fehler und ist nie erfüllt. ` +
+    "Melde das der Person, von der sie stammt.",
   noRequest: "Es wurde keine Anfrage gesendet.",
   gaveUp: "Der Test hat das Warten nach 20 Minuten aufgegeben.",
   submission,

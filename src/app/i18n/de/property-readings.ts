@@ -51,6 +51,6 @@ export const propertyStates: PropertyStates = {
   running: (name, isSo) => `${name} läuft${not(isSo)}.`,
   settled: (_, isSo) => `Der Cluster ändert sich ${isSo ? "nicht mehr" : "noch"}.`,
   writes: (_, isSo) => `etcd nimmt ${isSo ? "" : "keine "}Schreibzugriffe an.`,
-  slow: (_, isSo) => `${one(isSo)} etcd-Mitglied hat eine langsame Festplatte.`,
+  slow: (_, isSo) => `${one(isSo)} etcd-Mitglied hat eine langsame Disk.`,
   changing: (_, isSo) => `${one(isSo)} Master wird gerade hinzugefügt oder entfernt.`,
 };

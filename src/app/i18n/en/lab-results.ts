@@ -131,6 +131,8 @@ export const labResults = {
   theValue: "The value",
   noValue: (subject: string) => `${subject} is missing.`,
   noOtherValue: "The value to compare it with is missing.",
+  faultyCondition: (line: number) =>
+    `The condition in line ${line} has an error, so it is never met. Tell its author.`,
   noRequest: "No request was sent.",
   gaveUp: "The test gave up waiting after 20 minutes.",
   submission,

@@ -1,6 +1,8 @@
 /** Mistakes that leave a stored or linked lesson playable. */
+import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { readDeck } from "../deck/read-deck";
+import { readCatalog } from "./read-catalog";
 import { readLesson } from "./read-lesson";
 
 const HEAD = "---\nformat: 1\ntitle: A lesson\nminutes: 5\n---\n## Step\n";
@@ -40,4 +42,10 @@ it("accepts a goal whose text has two lines, and returns no lesson for other mis
 it("reports a line before a slide's first button", () => {
   const [slide] = readDeck(`## One\n${block("buttons", "Scale", "- Stop", "  users 0")}`, []).slides;
   expect(slide?.problems).toMatchObject([{ key: "wrong-field", line: 3, isPlayable: true }]);
+});
+
+it("returns a catalog whose only mistake is a text that is too long", () => {
+  const file = readFileSync("src/testing/incidents/cache.md", "utf8");
+  const long = file.replace("\n---\n", `${"\n# comment".repeat(500)}\n---\n`);
+  expect(readCatalog(long)).toMatchObject({ ok: false, problems: [{ key: "long-text" }], catalog: {} });
 });

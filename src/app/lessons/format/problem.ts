@@ -130,6 +130,10 @@ export type Problem = {
 export const preventsPlaying = (problems: readonly Problem[]): boolean =>
   problems.some(({ isPlayable }) => !isPlayable);
 
+/** True if a lab or a catalog opens in spite of these problems. */
+export const areOnlyLongTexts = (problems: readonly Problem[]): boolean =>
+  problems.every(({ key, isPlayable }) => isPlayable && key === "long-text");
+
 /** Collects problems, so that one pass reports them all. */
 export class ProblemCollector {
   readonly problems: Problem[] = [];

@@ -6,7 +6,7 @@ import type { Application, Catalog, Fault, Pair } from "./incident";
 import { nearest } from "./nearest";
 import { normalizeLessonFile } from "./normalize";
 import { filledRows, partsOf, readOutline, singlePart, type Part, type Section } from "./outline";
-import { ProblemCollector, type Problem } from "./problem";
+import { areOnlyLongTexts, ProblemCollector, type Problem } from "./problem";
 import { problemsOfValues, readApplication } from "./read-application";
 import { readIncident, variantsOf } from "./read-incident";
 import { isValidId } from "./read-lab";
@@ -15,7 +15,8 @@ import { readVary } from "./vary";
 
 export type CatalogParseResult =
   | { readonly ok: true; readonly catalog: Catalog }
-  | { readonly ok: false; readonly problems: readonly Problem[] };
+  /** `catalog` is set if it can open nonetheless. */
+  | { readonly ok: false; readonly problems: readonly Problem[]; readonly catalog?: Catalog };
 
 export const MAX_CATALOG_LENGTH = 400_000;
 const MAX_FAULTS = 100;
@@ -205,6 +206,10 @@ export function readCatalog(file: string): CatalogParseResult {
     ...[...applications].flatMap(problemsOfValues),
   ];
   return problems.length > 0
-    ? { ok: false, problems: problems.toSorted((a, b) => a.line - b.line) }
+    ? {
+        ok: false,
+        problems: problems.toSorted((a, b) => a.line - b.line),
+        ...(areOnlyLongTexts(problems) && { catalog }),
+      }
     : { ok: true, catalog };
 }

@@ -7,14 +7,15 @@ import { hintsIn } from "./list";
 import { readMovesByLine } from "./move";
 import { normalizeLessonFile, rowsOf } from "./normalize";
 import { partsOf, readOutline, singlePart, withoutBlocks, type Part, type Section } from "./outline";
-import { ProblemCollector, type Problem } from "./problem";
+import { areOnlyLongTexts, ProblemCollector, type Problem } from "./problem";
 import { MAX_FILE_LENGTH, MAX_TEXT_LENGTH } from "./read-lesson";
 import { validateSteps } from "./validate-steps";
 import { moveText, stepText, versionOf } from "./version";
 
 export type LabParseResult =
   | { readonly ok: true; readonly lab: Lab }
-  | { readonly ok: false; readonly problems: readonly Problem[] };
+  /** `lab` is set if it can open nonetheless. */
+  | { readonly ok: false; readonly problems: readonly Problem[]; readonly lab?: Lab };
 
 const NAMED_BLOCKS = ["file", "solution"];
 const LAB_BLOCKS = ["setup", "download"];
@@ -134,7 +135,7 @@ export function readLab(file: string): LabParseResult {
     tasks: titled.map((section) => readTask(section, context, ids, ownRows, findings)),
   };
   const problems = findings.problems.toSorted((a, b) => a.line - b.line);
-  return problems.length > 0
-    ? { ok: false, problems }
-    : { ok: true, lab: { ...lab, version: versionOfLab(lab) } };
+  if (!areOnlyLongTexts(problems)) return { ok: false, problems };
+  const whole = { ...lab, version: versionOfLab(lab) };
+  return problems.length > 0 ? { ok: false, problems, lab: whole } : { ok: true, lab: whole };
 }

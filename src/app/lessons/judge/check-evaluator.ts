@@ -76,7 +76,7 @@ export function observedValue(condition: Condition, context: CheckContext): Prop
   if (left.kind !== "line" || lacksName(left, context.names)) return valueOf(left, context);
   const line = withNames(left.line, context.names);
   const result = context.outputOf(line);
-  return result && comparedOutput(condition, line, result);
+  return result && comparedOutput(condition, line, (text) => withNames(text, context.names), result);
 }
 
 /** The output of the first failed command that these values read; undefined if none has failed. */
@@ -118,9 +118,13 @@ const LISTS: ReadonlySet<string> = new Set(
   "taints workloads rights copiedTo hops services pods typed terminal ran ranInTerminal printed".split(" "),
 );
 
+/** The output of `jq`, custom columns and Go templates for a field that is not set. */
+const NO_VALUE: ReadonlySet<PropertyValue> = new Set(["null", "<none>", "<no value>"]);
+
 /** Empty output, a field that is not set, or a resource that a container does not request. */
 export function isUnset(value: PropertyValue, of: Value): boolean {
   if (isQuantity(of)) return value === "" || amountOf(value) === 0;
+  if (of.kind === "line" && NO_VALUE.has(value)) return true;
   return value === "" && !(of.kind === "read" && LISTS.has(of.property));
 }
 
@@ -134,7 +138,8 @@ export function holds(condition: Condition, context: CheckContext): boolean {
   const isLiteral = right.kind === "plain" && placeholdersIn(right).length === 0;
   if (!isLiteral && isUnset(b, right.kind === "read" ? right : left)) return false;
   // Only these can ask for an absence.
-  if (isUnset(a, left) && !["is", "does not print", "fails with"].includes(comparison)) return false;
+  if (isUnset(a, left) && !["is", "has", "prints", "does not print", "fails with"].includes(comparison))
+    return false;
   if (b === "" && !isLiteral && (comparison === "has" || comparison === "prints")) return false;
   // `0.1` is `100m`.
   const isByAmount = (comparison === "is" || comparison === "is not") && isQuantity(left);

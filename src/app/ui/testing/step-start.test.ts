@@ -138,4 +138,6 @@ it("refuses a dropped lesson with an unknown unit, and plays a stored one withou
     .toMatchObject({ faulty: null, ready: true, playing: { id: "unit", errors: [{ line: 9 }] } });
   await send({ t: "run-until", time: useCluster.getState().clock.time + 1_000_000 });
   await expect.poll(() => usePlayer.getState().verdicts.map(({ met }) => met)).toEqual([false, true]);
+  // A student's device parses the condition again, without the lines around it.
+  expect(JSON.stringify(useBoard.getState()).match(/"isFaulty":true/g)).toHaveLength(1);
 });

@@ -12,12 +12,16 @@ export interface LoadedCatalog {
   readonly catalog: Catalog;
   /** Only a teacher's own catalog has it. */
   readonly file?: OwnFile;
+  /** The errors in spite of which it opens. */
+  readonly errors?: readonly Problem[];
 }
 
-/** @returns the file's errors if it has any */
+/** @returns the file's errors if it cannot open */
 export function readOwnCatalog(file: OwnFile): LoadedCatalog | { readonly problems: readonly Problem[] } {
   const read = readCatalog(file.source);
-  return read.ok ? { key: ownKeyOf(read.catalog.title), catalog: read.catalog, file } : read;
+  if (read.ok) return { key: ownKeyOf(read.catalog.title), catalog: read.catalog, file };
+  const { catalog, problems } = read;
+  return catalog ? { key: ownKeyOf(catalog.title), catalog, file, errors: problems } : { problems };
 }
 
 export const ownCatalogs = new OwnFiles<LoadedCatalog>("own-catalogs", isCatalogFile, readOwnCatalog);

@@ -56,6 +56,19 @@ it("keeps every lab, whatever their number and length", async () => {
   expect(titlesIn(await openTab())).toEqual(labs.map(({ lab }) => lab.title).toReversed());
 });
 
+it.each([
+  ["condition", "web.ready is 1", `kubectl get pods prints ${"x".repeat(1000)}`, 10],
+  ["front matter", "minutes: 5", `minutes: 5${"\n# comment".repeat(500)}`, 1],
+])("opens a stored lab whose %s is too long, and keeps the error", async (_, old, long, line) => {
+  const tab = await openTab();
+  const lab = tab.read("A");
+  await tab.keepOwnLab({ ...lab, file: { name: "A", source: sourceOf("A").replace(old, long) } });
+  expect(await (await openTab()).loadLab(lab.key)).toMatchObject({ errors: [{ key: "long-text", line }] });
+  expect(
+    tab.readOwnLab({ name: "A", source: sourceOf("A").replace("`web", "`for 4 sek web") }),
+  ).toHaveProperty("problems");
+});
+
 it("keeps and finds the labs of two tabs", async () => {
   const [a, b] = [await openTab(), await openTab()];
   await Promise.all([a.keepOwnLab(a.read("A")), b.keepOwnLab(b.read("B"))]);

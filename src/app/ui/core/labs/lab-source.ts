@@ -12,12 +12,16 @@ export interface LoadedLab {
   readonly lab: Lab;
   /** Only a teacher's own lab has it. */
   readonly file?: OwnFile;
+  /** The errors in spite of which it opens. */
+  readonly errors?: readonly Problem[];
 }
 
-/** @returns the file's errors if it has any */
+/** @returns the file's errors if it cannot open */
 export function readOwnLab(file: OwnFile): LoadedLab | { readonly problems: readonly Problem[] } {
   const read = readLab(file.source);
-  return read.ok ? { key: ownKeyOf(read.lab.title), lab: read.lab, file } : read;
+  if (read.ok) return { key: ownKeyOf(read.lab.title), lab: read.lab, file };
+  const { lab, problems } = read;
+  return lab ? { key: ownKeyOf(lab.title), lab, file, errors: problems } : { problems };
 }
 
 const ownFiles = new OwnFiles<LoadedLab>("own-labs", isLabFile, readOwnLab);

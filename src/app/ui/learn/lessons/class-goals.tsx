@@ -15,9 +15,9 @@ import { lessonMessages } from "./messages";
 
 /** Watches the goals from the current state on. Undefined if this build cannot parse a condition. */
 function watchOf({ checks, names, waits }: Goals): StepWatch | undefined {
-  const conditions = checks.flatMap(({ text, condition }) => {
+  const conditions = checks.flatMap(({ text, condition, isFaulty }) => {
     const read = readCondition(condition, 0, new ProblemCollector());
-    return read ? [{ text, condition: read }] : [];
+    return read ? [{ text, condition: { ...read, ...(isFaulty && { isFaulty }) } }] : [];
   });
   if (conditions.length < checks.length) return undefined;
   const step = {

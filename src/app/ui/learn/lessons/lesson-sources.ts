@@ -1,5 +1,6 @@
 /** Opens lessons from the URL, from dropped files and from saved progress. */
 import { unitOfCourse } from "../../../lessons/units/units";
+import type { Problem } from "../../../lessons/format/problem";
 import { isCatalogFile } from "../../../lessons/format/read-catalog";
 import { isLabFile } from "../../../lessons/format/read-lab";
 import { ownCatalogs, readOwnCatalog } from "../../core/incidents/catalog-source";
@@ -37,15 +38,23 @@ import { progressLoaded, useProgress } from "../../core/progress/progress-store"
 const open = (entry: LessonEntry, step?: number): void =>
   attempt(entry.lesson.title, openLesson(entry, step));
 
+/** Reports the first of the errors in spite of which a lab or a catalog opens. */
+function reportErrors(name: string, source: string, problems: readonly Problem[] = []): void {
+  const [first] = fileErrorsOf(source, problems);
+  if (first) toast("bad", name, lessonMessages().problem(first.line) + first.message);
+}
+
 function openLabFile(name: string, source: string): void {
   const read = readOwnLab({ name, source });
   if ("problems" in read) return rejectLessonFile(name, fileErrorsOf(source, read.problems));
+  reportErrors(name, source, read.errors);
   void receiveOwnLab(read).then(() => openLab(read.key));
 }
 
 function openCatalogFile(name: string, source: string): void {
   const read = readOwnCatalog({ name, source });
   if ("problems" in read) return rejectLessonFile(name, fileErrorsOf(source, read.problems));
+  reportErrors(name, source, read.errors);
   void ownCatalogs.receive(read, read.catalog.title).then(() => openIncident("", read.key));
 }
 

@@ -13,7 +13,11 @@ const goalsOf = (
   interpolate: (text: string) => string,
 ): Goals => ({
   at: questionId,
-  checks: checks.map(({ text, condition }) => ({ text: interpolate(text), condition: condition.text })),
+  checks: checks.map(({ text, condition }) => ({
+    text: interpolate(text),
+    condition: condition.text,
+    ...(condition.isFaulty && { isFaulty: true }),
+  })),
   names,
   waits: moves.length === 0,
 });
