@@ -2,7 +2,7 @@
  * Canvas overlay for messages in flight, and trails of those too fast to see. Remount it with a new key when the
  * theme or scene changes.
  */
-import { useReactFlowStoreApi } from "@xyflow/react";
+import { useStoreApi } from "@xyflow/react";
 import { useEffect, useLayoutEffect, useRef } from "react";
 import type { ReactNode, RefObject } from "react";
 import { useReducedMotion } from "../../../core/hooks/use-media";
@@ -21,7 +21,7 @@ interface MessageCanvasProps {
 
 export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const { viewportStore } = useReactFlowStoreApi();
+  const flow = useStoreApi();
   const still = useReducedMotion();
   const first = useRef(layout);
   const painting = useRef<ScenePainter>(undefined);
@@ -36,7 +36,7 @@ export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode 
     if (!element || !container) return;
     const painter = new ScenePainter(element, first.current, {
       still,
-      camera: () => viewportStore.getState().transform,
+      camera: () => flow.getState().transform,
     });
     painting.current = painter;
     const fit = (): void => {
@@ -51,11 +51,11 @@ export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode 
       if (painter.setPointer(event.clientX - box.left, event.clientY - box.top)) requestPaint();
     };
     container.addEventListener("pointermove", point);
-    let last = viewportStore.getState().transform;
+    let last = flow.getState().transform;
     const unsubscribes = [
       onPaint((now, time) => painter.paint(now, time)),
       onMessages(requestPaint),
-      viewportStore.subscribe((state) => {
+      flow.subscribe((state) => {
         if (state.transform === last) return;
         last = state.transform;
         requestPaint();
@@ -68,6 +68,6 @@ export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode 
       container.removeEventListener("pointermove", point);
       for (const end of unsubscribes) end();
     };
-  }, [still, viewportStore, stage]);
+  }, [still, flow, stage]);
   return <canvas ref={canvas} className="pointer-events-none absolute size-0 z-[5]" aria-hidden />;
 }

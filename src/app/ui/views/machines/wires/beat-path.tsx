@@ -1,5 +1,5 @@
 /** Draws the hops of the current beat or explanation. */
-import { useNodesStore } from "@xyflow/react";
+import { useStore } from "@xyflow/react";
 import { useMemo } from "react";
 import type { ReactNode, RefObject } from "react";
 import { firstPart } from "../../../../../shared/text/path";
@@ -71,7 +71,7 @@ export function BeatPath(props: {
   useApplyHighlight(
     stage,
     lit,
-    useNodesStore((state) => state.nodes),
+    useStore((state) => state.nodes),
   );
   const way = useMemo(() => lit && causalPathOf(layout, lit), [layout, lit]);
   const request = useUi((state) => state.explained?.request);

@@ -1,5 +1,5 @@
 /** Overlay for cut mode: a stroke across wires cuts their links. */
-import { useReactFlowStoreApi } from "@xyflow/react";
+import { useStoreApi } from "@xyflow/react";
 import { useState } from "react";
 import type { PointerEvent, ReactNode } from "react";
 import { text } from "../../../../i18n/text";
@@ -20,7 +20,7 @@ interface Stroke {
 const HIT_RADIUS = 12;
 
 export function CutLayer({ layout }: { readonly layout: StageLayout }): ReactNode {
-  const { viewportStore } = useReactFlowStoreApi();
+  const flow = useStoreApi();
   const wires = useControlWires(layout);
   const [stroke, setStroke] = useState<Stroke | null>(null);
 
@@ -40,7 +40,7 @@ export function CutLayer({ layout }: { readonly layout: StageLayout }): ReactNod
   };
   const end = (): void => {
     if (!stroke) return;
-    const [dx, dy, zoom] = viewportStore.getState().transform;
+    const [dx, dy, zoom] = flow.getState().transform;
     const world = (x: number, y: number): readonly [number, number] => [(x - dx) / zoom, (y - dy) / zoom];
     const parted = (x0: number, y0: number, x1: number, y1: number): ReturnType<typeof partitionedBy> =>
       partitionedBy(wires, world(x0, y0), world(x1, y1));
