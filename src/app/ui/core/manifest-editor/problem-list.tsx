@@ -84,7 +84,7 @@ function Group({
     .toSorted((a, b) => Number(b.file === row.file) - Number(a.file === row.file));
   if (own.length === 0) return null;
   return (
-    <div className="relative py-[0.25em] leading-[1.35]" data-problems={origin}>
+    <div className="relative py-[0.25em] leading-[1.35]">
       {hasHeading && (
         <p className={HEADING} aria-hidden>
           {words.problems[origin]}
@@ -116,7 +116,7 @@ export function ProblemList(props: Props): ReactNode {
       <Group {...props} origin="file" hasHeading={props.problems.some(({ origin }) => origin !== "file")} />
       <Group {...props} origin="cluster" hasHeading />
       {earlier.length > 0 && (
-        <details data-problems="earlier">
+        <details>
           <summary className={clsx(HEADING, "cursor-pointer py-1 -outline-offset-2")}>
             {words.earlierProblems(earlier.length)}
           </summary>
@@ -133,7 +133,7 @@ export function ProblemList(props: Props): ReactNode {
 
 /** Names a file that is input for Helm or Kustomize, and the command that reads it. */
 export const ToolNote = (props: Pick<ToolInput, "tool"> & { readonly command: string }): ReactNode => (
-  <p className="px-[0.8em] py-[0.45em] leading-[1.35] text-mut" data-tool={props.tool}>
+  <p className="px-[0.8em] py-[0.45em] leading-[1.35] text-mut">
     {fileMessages().tools[props.tool]}{" "}
     <code translate="no" className="mono text-ink wrap-anywhere">
       {props.command}

@@ -11,7 +11,7 @@ export function DumpImportProgress(): ReactNode {
   const { name, done, of, needsConfirmation, confirm, stop } = reading;
   const words = twinMessages();
   return (
-    <PromptCard as="section" role="status" data-reading>
+    <PromptCard as="section" role="status">
       <b>{needsConfirmation ? words.doubt(name) : words.reading(name)}</b>
       {!needsConfirmation && (
         <progress className="w-full" max={of} value={done} aria-label={words.reading(name)} />

@@ -6,7 +6,6 @@ import type { InsidePlace } from "../../../../shared/contracts/components";
 import type { CaptionView, Verdict } from "../../../worker/protocol/protocol";
 import type { Entity } from "../navigation/entity-mark";
 import { loadPreference, savePreference } from "./preferences";
-import { useIsOpen } from "../navigation/navigation";
 import { pageLocation } from "../navigation/page-source";
 
 export const DENSITIES = ["follow", "important", "everything"] as const;
@@ -240,9 +239,3 @@ export function toast(tone: Toast["tone"], title: string, text: string, button?:
 
 export const dismiss = (id: number): void =>
   set((state) => ({ toasts: state.toasts.filter((other) => other.id !== id) }));
-
-/** True if the editor or browser is open beside the stage. */
-export function useIsNarrowed(): boolean {
-  const isBrowsing = useIsOpen("browser");
-  return useUi((state) => state.editing) || isBrowsing;
-}

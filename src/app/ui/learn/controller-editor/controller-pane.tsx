@@ -80,7 +80,6 @@ export function ControllerPane(): ReactNode {
       className="controller-pane"
       aria-label={messages.label}
       tabIndex={-1}
-      data-exercise={exercise}
       data-collapsed={collapsed || hasFailed}
     >
       <Header id={id} name={name} content={content} />

@@ -44,9 +44,7 @@ function Group({ group }: { readonly group: ObjectGroup }): ReactNode {
           <ObjectTag key={object.name} object={object} />
         ))}
         {unlistedObjects > 0 && (
-          <li className="px-[0.35em] py-px text-mut" data-unlisted>
-            {messages.more(unlistedObjects)}
-          </li>
+          <li className="px-[0.35em] py-px text-mut">{messages.more(unlistedObjects)}</li>
         )}
       </ul>
     </div>

@@ -68,7 +68,7 @@ interface ListProps {
 
 const OpenQuestions = ({ unit, questions }: ListProps): ReactNode =>
   questions.length > 0 && (
-    <section data-questions="missed">
+    <section>
       <h3 className={HEADING}>{courseMessages().review.missed}</h3>
       <ul>
         {questions.map((one) => (
@@ -85,7 +85,7 @@ const OpenQuestions = ({ unit, questions }: ListProps): ReactNode =>
 
 function ByLesson({ byLesson }: { readonly byLesson: readonly Questions[] }): ReactNode {
   return (
-    <section data-questions="understood">
+    <section>
       <h3 className={HEADING}>{courseMessages().review.byLesson}</h3>
       <ul>
         {byLesson.map((questions, i) => {

@@ -130,7 +130,7 @@ function Evidence({ link: { command, marks, output, seenBy }, lines, isPending }
         )}
       </div>
       {output ? <Output output={output.output} marks={marks} /> : isPending && <small>{words.running}</small>}
-      {output?.isAfterRepair && <small data-after-repair>{words.afterRepair}</small>}
+      {output?.isAfterRepair && <small>{words.afterRepair}</small>}
     </>
   );
 }
@@ -160,7 +160,7 @@ export function DebriefChain({ part, start, links, onReplay, ...rest }: Props): 
     </>
   );
   return (
-    <ol className="grid grid-cols-1" aria-label={part.title} data-chain={part.id}>
+    <ol className="grid grid-cols-1" aria-label={part.title}>
       {links.map((link, index) => (
         <li key={index} data-link data-seen={link.seenBy && link.seenBy !== "none"}>
           {index > 0 && <ArrowDown className="ml-[2em] size-[1.25em] text-mut" aria-hidden />}

@@ -55,7 +55,7 @@ function FurtherEdits({ open, start, debrief: { review, chains } }: DebriefProps
     review?.edits && ofSolution ? furtherEdits(review.edits, ofSolution, open.incident, start) : [];
   if (edits.length === 0) return null;
   return (
-    <Section label={words.alsoChanged} data-further-edits>
+    <Section label={words.alsoChanged}>
       <ul className="wrap-anywhere">
         {edits.slice(0, MAX_EDITS).map(({ id, effect }) => (
           <li key={id}>

@@ -135,7 +135,7 @@ function Solved({ loaded: { key, catalog } }: { readonly loaded: LoadedCatalog }
         </div>
       )}
       <Section label={words.solved}>
-        <dl className="grid grid-cols-[1fr_auto] gap-x-3 tabular-nums" data-solved-incidents>
+        <dl className="grid grid-cols-[1fr_auto] gap-x-3 tabular-nums">
           {INCIDENT_TOPICS.filter((topic) => hasMatch(catalog, { topic })).map((topic) => (
             <div key={topic} className="contents">
               <dt>{topics[topic]}</dt>

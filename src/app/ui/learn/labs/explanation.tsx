@@ -75,7 +75,7 @@ export function Explanation({ run, text, hasNote, onRunCommand }: Props): ReactN
           {showsCause ? words.hideCause : words.showCause}
         </button>
       )}
-      <div className="grid gap-1 empty:absolute" aria-live="polite" data-failure-cause>
+      <div className="grid gap-1 empty:absolute" aria-live="polite">
         {showsCause && cause && row(words.cause, cause)}
         {showsCause && place && (
           <div>

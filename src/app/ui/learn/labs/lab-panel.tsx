@@ -107,7 +107,7 @@ function Summary({ loaded: { key, lab }, files }: LabProps): ReactNode {
     states.includes("untestable") ||
     lab.tasks.some(({ id }, at) => states[at] === "failed" && wasTested(tests.results.get(id)));
   return (
-    <span data-lab-summary>
+    <span>
       {words.lab(findLab(key)?.number)} ·{" "}
       {hasVerdict ? words.passing(passed, states.length) : lessonMessages().minutes(lab.minutes)}
     </span>

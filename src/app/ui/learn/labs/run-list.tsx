@@ -32,11 +32,7 @@ export function RunList({ lab, runs, shown, isOutdated, hasNote, onChoose, onRun
     // The label of an explained run without a title is its expectation, which need not appear twice.
     const explained = run === shown && text && { ...text, ...(label && !title && { expectation: "" }) };
     return (
-      <li
-        key={JSON.stringify([run.test, run.names])}
-        className="flex gap-2"
-        data-run={text ? "failed" : "passed"}
-      >
+      <li key={JSON.stringify([run.test, run.names])} className="flex gap-2">
         <Icon
           size="1.2em"
           className={clsx("flex-none", isOutdated ? "text-dim" : text ? "text-bad" : "text-good")}

@@ -140,7 +140,7 @@ function SolutionFile({ file, files }: FileProps): ReactNode {
       copyText(file.text).then(() => setCopied(true)),
     );
   return (
-    <div className="grid grid-cols-1 gap-1" data-solution-file={file.name}>
+    <div className="grid grid-cols-1 gap-1">
       <div className="flex flex-wrap items-center gap-1">
         <code translate="no" className="mr-auto">
           {file.name}
@@ -172,7 +172,7 @@ export function Solution({ task, files }: Props & { readonly files: readonly Man
   const words = labMessages();
   return (
     useShowsSolution(task) && (
-      <section ref={intoView} className="grid grid-cols-1 gap-2" aria-label={words.solution} data-solution>
+      <section ref={intoView} className="grid grid-cols-1 gap-2" aria-label={words.solution}>
         <small>{words.solutionNote}</small>
         {task.solution.map((file) => (
           <SolutionFile key={file.name} file={file} files={files} />

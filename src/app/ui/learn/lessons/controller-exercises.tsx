@@ -15,7 +15,7 @@ export function ControllerExercises(): ReactNode {
   const messages = editorMessages();
   const passed = useController((state) => state.passed);
   return (
-    <ol className="grid gap-2" data-exercises>
+    <ol className="grid gap-2">
       {EXERCISE_CHOICES.map((id) => (
         <LessonCard
           key={id}

@@ -93,7 +93,7 @@ export function useContentSearch(query: string, isNeeded: boolean): ContentSearc
 export function ResultList({ results }: { readonly results: readonly ContentResult[] }): ReactNode {
   const row = "grid w-full grid-cols-[1fr_auto] items-baseline gap-x-2.5 gap-y-0.5 px-3 py-2.5 text-left";
   return (
-    <ol className="grid gap-2" data-search-results>
+    <ol className="grid gap-2">
       {results.map((result) => (
         <li key={`${result.kind} ${result.id}`} data-result={result.kind}>
           {result.kind !== "term" ? (

@@ -10,7 +10,7 @@ import { keepFocusOnStage } from "../../core/hooks/focus";
 import { recentre, useUi } from "../../core/settings/ui-store";
 import { ExportButton } from "./export-button";
 import { DIAGRAMS, preloadDiagram } from "../../views/current-view/current-view";
-import { showDiagram, useIsOpen, useNavigation } from "../../core/navigation/navigation";
+import { showDiagram, useNavigation } from "../../core/navigation/navigation";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 
 function FitButton(): ReactNode {
@@ -55,9 +55,8 @@ export function ViewMenu(): ReactNode {
 /** `withExport` is for layouts without the Share menu. */
 export function ViewBar({ withExport }: { readonly withExport: boolean }): ReactNode {
   const shown = useNavigation(({ diagram }) => diagram.view);
-  const inspecting = useIsOpen("inspector");
   return (
-    <nav className="view-bar" {...OMIT_FROM_PICTURES} aria-label={text.top.view} data-inspecting={inspecting}>
+    <nav className="view-bar" {...OMIT_FROM_PICTURES} aria-label={text.top.view}>
       <FitButton />
       {VIEWS.map((view) => (
         <Button

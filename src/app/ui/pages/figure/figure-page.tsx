@@ -9,7 +9,7 @@ import { Loading } from "../../core/components/loading";
 import { readingTime } from "../../core/components/reading-time";
 import { styleVars } from "../../core/components/style-vars";
 import { isHeld, listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
-import { useLayer, useViewName } from "../../core/navigation/navigation";
+import { useLayer } from "../../core/navigation/navigation";
 import { holdBeat } from "../../core/playback/time-navigation";
 import { Sentence } from "../../views/caption/caption";
 import type { Figure } from "../../core/navigation/figure-address";
@@ -94,11 +94,10 @@ export function FigurePage({ figure }: FigureProps): ReactNode {
   const { phase } = useFigure();
   const [captionSlot, setCaptionSlot] = useState<HTMLElement | null>(null);
   const place = useLayer("inside")?.place;
-  const view = useViewName();
   const isDrawn = phase === "ready" || phase === "resetting";
   const hasOwnCaption = place !== undefined && !place.pod;
   return (
-    <FigureFrame data-figure-view={view}>
+    <FigureFrame>
       {isDrawn && <Picture captionSlot={captionSlot} />}
       {phase === "starting" && <Loading />}
       {phase !== "stopped" && (

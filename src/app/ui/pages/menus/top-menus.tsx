@@ -122,12 +122,7 @@ function TeachItems({ small }: Layout): ReactNode {
 function FailureItem({ action }: { readonly action: FailureAction }): ReactNode {
   const reason = useCluster(() => action.disabledReason?.(contextOf()));
   return (
-    <MenuItem
-      data-situation={action.name}
-      disabled={reason !== undefined}
-      hint={reason ?? action.note}
-      onSelect={() => perform(action)}
-    >
+    <MenuItem disabled={reason !== undefined} hint={reason ?? action.note} onSelect={() => perform(action)}>
       {menuMessages().failures[action.name].label}
     </MenuItem>
   );

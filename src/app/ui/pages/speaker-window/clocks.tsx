@@ -29,7 +29,7 @@ function Plan({ elapsedMs }: { readonly elapsedMs: number }): ReactNode {
   const behind = minutesBehind(Math.max(0, elapsedMs), planned);
   const format = (minutes: number): string => formatElapsed(minutes * 60_000);
   return (
-    <p className="flex items-center gap-[0.6em]" data-plan>
+    <p className="flex items-center gap-[0.6em]">
       {words.planned(format(planned.from), format(planned.to), format(planned.total))}{" "}
       <b className={behind > 0 ? "text-gold" : "text-ink"}>
         {behind > 0 ? words.behind(behind) : behind < 0 ? words.ahead(-behind) : words.onTime}

@@ -171,11 +171,7 @@ export function BrowserPanel(): ReactNode {
       <div ref={view} className="browser-view" role="region" aria-label={words().page} tabIndex={0}>
         {page === null ? <StartPage /> : <PageContent page={page} />}
       </div>
-      <p
-        className="browser-status"
-        role="status"
-        data-browser-status={loading ? "loading" : (status ?? page?.kind)}
-      >
+      <p className="browser-status" role="status">
         {loading
           ? words().loading
           : status === undefined

@@ -83,7 +83,7 @@ export function LogsTab({ found, request }: LogsTabProps): ReactNode {
     openLayer({ name: "inspector", tab: "logs", ...request, ...changes });
   const hasLines = failure === undefined && log.lines.length > 0;
   return (
-    <div className="flex h-full flex-col gap-1.5" data-logs={failure ?? "ok"}>
+    <div className="flex h-full flex-col gap-1.5">
       <div className="flex items-center gap-3">
         <Select
           className="w-0 flex-1 truncate"

@@ -100,7 +100,6 @@ function Branch({
         "absolute rounded-bl-[7px] border-b-[2.5px] border-l-[2.5px] border-gold",
         "after:absolute after:-right-[3px] after:-bottom-[5px] after:size-[7px] after:rounded-full after:bg-gold",
       )}
-      data-branch={branch.id}
       title={text.branches.switchTo(name)}
       style={{
         left: `${from}%`,
@@ -234,7 +233,7 @@ export function Track(): ReactNode {
     [opened, span],
   );
   return (
-    <div className="track relative h-9 min-w-15 flex-1 max-sm:min-w-8" data-looking={looking}>
+    <div className="track relative h-9 min-w-15 flex-1 max-sm:min-w-8">
       <Bars opened={opened} span={span} />
       <div className={clsx(LINE, "right-0 bg-(--track)")} />
       {looking && <div className={clsx(LINE, "bg-pull")} style={{ width: present }} />}

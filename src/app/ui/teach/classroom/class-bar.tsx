@@ -34,7 +34,6 @@ export function ClassWarning(): ReactNode {
             "fixed top-2 left-1/2 z-60 w-max max-w-[90vw] -translate-x-1/2",
             "rounded-full border border-line bg-acting px-3.5 py-1.5 text-[14px]",
           )}
-          data-class-starting
         >
           {labels.starting}
         </p>
@@ -75,7 +74,6 @@ export function ClassBar({ health, buttons }: ClassBarProps): ReactNode {
       <Logo />
       <h1
         className={clsx("mr-auto text-[15px] font-semibold", alone && "text-gold phone:w-0 phone:truncate")}
-        data-alone={alone}
       >
         <span role="status">
           {alone ? labels.alone : isWaiting ? labels.waitsForTeacher : labels.following}

@@ -38,7 +38,6 @@ function Answers({
     <>
       <AnswerChoices
         disabled={!mayChoose}
-        data-question={question.id}
         question={text}
         answers={answers}
         chosen={chosen}

@@ -98,7 +98,6 @@ function Controls(): ReactNode {
         aria-haspopup="dialog"
         title={connected ? how : `${unconnected} ${unconnectedHint}`}
         onClick={() => invite(true)}
-        data-class
       >
         {connected ? <Users size={14} aria-hidden /> : <Unplug size={14} aria-hidden />}
         {connected ? following(follow) : away}

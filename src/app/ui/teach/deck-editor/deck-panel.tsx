@@ -172,7 +172,6 @@ export function DeckPanel(): ReactNode {
       tabIndex={-1}
       data-deck={deck.kind === "own" ? "own" : "opened"}
       data-covers={(isNarrow && pane !== "stage") || undefined}
-      data-pane={isNarrow ? pane : undefined}
     >
       <header className="flex flex-none items-center gap-2.5 px-2.5 py-1.5">
         <h2 id="deck-title" className="text-[14px] font-semibold">

@@ -178,10 +178,7 @@ export function SlideList({ deck, onChosen }: ListProps): ReactNode {
   };
   return (
     <>
-      <p
-        className="flex min-h-9 flex-none items-center border-b border-line px-2.5 font-semibold"
-        data-deck-total
-      >
+      <p className="flex min-h-9 flex-none items-center border-b border-line px-2.5 font-semibold">
         {words.total(slides.length, minutesOf(slides))}
       </p>
       <div className="relative min-h-16 flex-1 overflow-auto p-1">

@@ -20,10 +20,7 @@ function ButtonRow({ button, onChange }: RowProps): ReactNode {
   const moveError =
     problem?.field === "move" && (button.move.trim() === "" ? words.noMove : words.wrongMove(problem.near));
   return (
-    <div
-      className="grid grid-cols-[minmax(0,4fr)_minmax(0,5fr)_auto] gap-2 [&>button]:mt-4.75"
-      data-embed-button
-    >
+    <div className="grid grid-cols-[minmax(0,4fr)_minmax(0,5fr)_auto] gap-2 [&>button]:mt-4.75">
       <Field label={words.label} error={problem?.field === "label" ? words.wrongLabel : undefined}>
         <Input value={button.label} onChange={({ target }) => onChange({ ...button, label: target.value })} />
       </Field>

@@ -119,7 +119,6 @@ function Code({ html, placeholder }: CodeProps): ReactNode {
           rows={3}
           value={html ?? ""}
           placeholder={placeholder}
-          data-embed-code
         />
       </Field>
       <div className="flex flex-wrap items-center gap-2.5">
@@ -141,10 +140,7 @@ function Code({ html, placeholder }: CodeProps): ReactNode {
 }
 
 const HostField = (): ReactNode => (
-  <div
-    className="grid grid-cols-1 content-start gap-2.5 rounded-lg bg-acting p-2.5 text-[12.5px]"
-    data-embed-local
-  >
+  <div className="grid grid-cols-1 content-start gap-2.5 rounded-lg bg-acting p-2.5 text-[12.5px]">
     <p>{embedMessages().needsHost}</p>
     <HostedPageField initial={hostedPage()} onEnter={hostedPageEntered} />
   </div>

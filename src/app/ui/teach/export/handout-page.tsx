@@ -221,7 +221,7 @@ function Section(props: SectionProps & Hosting): ReactNode {
   const isBeside = !body && length > MAX_TEXT_BELOW && codes.length === 0;
   const layout = body?.isTitle ? "title" : isBeside ? "beside" : "below";
   return (
-    <section className={isLongCode(codes.flat()) ? `${layout} long` : layout} data-handout-slide={index + 1}>
+    <section className={isLongCode(codes.flat()) ? `${layout} long` : layout}>
       <h2>
         {!body?.isTitle && <span>{index + 1} </span>}
         {title}

@@ -106,7 +106,7 @@ function DroppedLabs({ id }: { readonly id: string }): ReactNode {
 function MissingLab({ id, kept }: { readonly id: string; readonly kept: LoadedLab | null }): ReactNode {
   const words = homeworkLabMessages();
   return (
-    <section className="grid gap-2 rounded-lg border border-line px-3 py-2 wrap-anywhere" data-missing-lab>
+    <section className="grid gap-2 rounded-lg border border-line px-3 py-2 wrap-anywhere">
       <h3 className="text-[16px] font-semibold">{titlesOf([itemOfLab(id)])}</h3>
       <p role="status">{findLab(id) ? words.notLoaded : words.needsFile}</p>
       {!findLab(id) && <LinkField id={id} />}
@@ -171,7 +171,7 @@ export function LabResults({ labs }: { readonly labs: readonly AssignedLab[] }):
     <>
       {labs.map(({ id, tested, kept, rows }) =>
         tested ? (
-          <LabSection key={id} id={id} title={titlesOf([itemOfLab(id)])} lab={tested.lab} rows={rows}>
+          <LabSection key={id} title={titlesOf([itemOfLab(id)])} lab={tested.lab} rows={rows}>
             {tested.file && <ChosenLab id={id} fileName={tested.file.name} />}
           </LabSection>
         ) : (

@@ -84,7 +84,6 @@ function Verdict({ lab, row, index }: RowProps & { readonly index: number }): Re
 }
 
 interface SectionProps {
-  readonly id: string;
   readonly title: string;
   readonly lab: Lab;
   readonly rows: readonly LabRow[];
@@ -92,7 +91,7 @@ interface SectionProps {
   readonly children: ReactNode;
 }
 
-export function LabSection({ id, title, lab, rows, children }: SectionProps): ReactNode {
+export function LabSection({ title, lab, rows, children }: SectionProps): ReactNode {
   const { columns } = homeworkLabMessages();
   const head = [learningMessages().homework.columns.name, columns.passed];
   const csvRows = async (): Promise<readonly ReturnType<typeof csvHeadOf>[]> => {
@@ -101,7 +100,7 @@ export function LabSection({ id, title, lab, rows, children }: SectionProps): Re
     return all;
   };
   return (
-    <section data-results="lab" data-results-lab={id}>
+    <section data-results="lab">
       <TableHeading title={title} name={title} csvRows={csvRows} />
       {children}
       <Table

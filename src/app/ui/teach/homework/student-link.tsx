@@ -22,7 +22,7 @@ export function StudentLink({ label, ending }: Readonly<Record<"label" | "ending
     <>
       <div className="flex flex-wrap items-end gap-2">
         <Field label={label} layout="stacked" className="flex-[1_1_16em]">
-          <Input readOnly value={link} onFocus={({ target }) => target.select()} data-assignment-link />
+          <Input readOnly value={link} onFocus={({ target }) => target.select()} />
         </Field>
         <Button aria-description={label} onClick={toClipboard}>
           {words.clipboard}

@@ -47,7 +47,7 @@ export function RolloutLimits({
     <>
       {pods}
       {terminating > 0 && (
-        <p className="text-mut" data-rollout-terminating style={{ height: `${LIMIT_ROW}em` }}>
+        <p className="text-mut" style={{ height: `${LIMIT_ROW}em` }}>
           {applicationMessages().terminating(terminating)}
         </p>
       )}

@@ -11,7 +11,7 @@ export function LinkOffer({ check }: { readonly check: FieldToCheck }): ReactNod
   const selected = scene && entityToEdit(check, scene);
   return (
     selected && (
-      <Button tone="filled" data-edit-link onClick={() => editField(check)}>
+      <Button tone="filled" onClick={() => editField(check)}>
         {insideMessages().request.edit(check.kind)}
       </Button>
     )

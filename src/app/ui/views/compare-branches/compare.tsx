@@ -66,7 +66,6 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
     <section
       className="half stage phone-stage"
       aria-label={name}
-      data-branch={branch}
       data-ended={ended || undefined}
       {...(other ? {} : entityHandlers)}
     >

@@ -19,7 +19,6 @@ interface DiagramProps {
 
 export function Diagram({ name, small, children }: DiagramProps): ReactNode {
   useHoverHighlight();
-  const inspecting = useIsOpen("inspector");
   const docked = useIsOpen("dock");
   const captioned = (useUi((state) => state.present) || !docked) && !small;
   return (
@@ -29,7 +28,6 @@ export function Diagram({ name, small, children }: DiagramProps): ReactNode {
       aria-label={text.stage.label}
       tabIndex={-1}
       data-view={name}
-      data-inspecting={inspecting}
       {...entityHandlers}
     >
       {small && (

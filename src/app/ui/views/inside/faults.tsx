@@ -14,7 +14,7 @@ function Frozen({ view, backlog }: { readonly view: InsideView; readonly backlog
   const age = (at: number): number => Math.round((view.time - at) / 1e6);
   const stale = view.isFrozen && process !== "containerd" && view.stale;
   return (
-    <Card className="backlog" isFailing data-backlog={unread}>
+    <Card className="backlog" isFailing>
       <p>
         <b>{words.frozenFor(isMachine ? view.host : process, age(since))}</b>
         {stale && <span>{words.staleCache(age(stale.since), stale.missed)}</span>}
@@ -39,7 +39,7 @@ export function Faults({ view }: { readonly view: InsideView }): ReactNode {
     <>
       {view.backlog && <Frozen view={view} backlog={view.backlog} />}
       {view.faults.map((fault) => (
-        <p key={fault} className="felt" data-felt={fault}>
+        <p key={fault} className="felt">
           <b>{felt[fault].sentence}</b> {felt[fault].more}
         </p>
       ))}

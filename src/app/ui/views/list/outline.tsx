@@ -230,7 +230,7 @@ const PolicyRow = memo(function PolicyRow({ id }: { readonly id: string }): Reac
   const policy = useCluster((state) => sceneOf(state)?.policies[id]);
   if (!policy) return null;
   return (
-    <tr data-policy={id}>
+    <tr>
       <th scope="row">{policy.name}</th>
       <td>{policy.namespace}</td>
       <td>{policy.pods.length}</td>

@@ -62,7 +62,7 @@ function Row({ record, box, isWritten, isNamed, change, isChanged, children }: R
       isActing={isWritten}
       isSelected={isSelected}
       change={change}
-      {...(isGone ? { "data-gone-record": id } : { "data-record": id, "data-record-health": health })}
+      {...(!isGone && { "data-record": id, "data-record-health": health })}
       data-entity={entity || undefined}
       data-lit={isNamed || undefined}
       data-spans={spans || undefined}

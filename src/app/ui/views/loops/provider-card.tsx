@@ -27,7 +27,7 @@ interface Item {
   /** The names by which a `point:` line finds a disk. */
   readonly names?: string;
   readonly about: readonly string[];
-  readonly attributes: Readonly<Record<string, string>>;
+  readonly attributes?: Readonly<Record<string, string>>;
 }
 
 function diskItem({ name, gib, zone, nodes, claim, formerClaim, shortName, about }: DiskView): Item {
@@ -48,7 +48,7 @@ function diskItem({ name, gib, zone, nodes, claim, formerClaim, shortName, about
     label: words.diskLabel(`${shortName}, ${size}, ${zone}, ${place}`, claim),
     names: `${own} ${name} ${shortName}`,
     about,
-    attributes: { "data-disk": name, "data-disk-zone": zone, "data-attached-to": nodes.join(" ") },
+    attributes: { "data-disk": name, "data-attached-to": nodes.join(" ") },
   };
 }
 
@@ -56,7 +56,7 @@ function balancerItem({ service, ip }: ProviderView["loadBalancers"][number]): I
   const { loadBalancer } = loopsMessages().provider;
   const label = `${loadBalancer} ${ip}`;
   const texts = { title: [loadBalancer], detail: [ip], brief: [label, ip], label };
-  return { id: service, icon: Network, ...texts, about: [service], attributes: { "data-load-balancer": ip } };
+  return { id: service, icon: Network, ...texts, about: [service] };
 }
 
 /** The widths of an item's padding, and of its icon (em). */
@@ -137,7 +137,7 @@ export function ProviderCard({ items, box, font, need }: ProviderProps): ReactNo
           {isDown ? <span className="text-bad">{words.unreachable}</span> : title}
         </button>
         {hidden > 0 && (
-          <span className="text-mut" title={words.more(hidden)} data-more={hidden}>
+          <span className="text-mut" title={words.more(hidden)}>
             +{hidden}
           </span>
         )}
@@ -159,7 +159,7 @@ export function ProviderCard({ items, box, font, need }: ProviderProps): ReactNo
             data-disk-names={item.names}
             isActing={isActing}
             change={change === "changed" ? undefined : change}
-            {...(isGone ? { "data-gone-resource": id } : item.attributes)}
+            {...(!isGone && item.attributes)}
           >
             <Icon size="1em" aria-hidden />
             <b>{hasTwoLines ? fitting(item.title, width - ICON) : value(item.brief, width - ICON)}</b>
@@ -190,14 +190,7 @@ export function FolderRow({ host, view, box, font }: FoldersProps): ReactNode {
       : [`${words.folder} ${name}`, name];
   const label = folders.map(({ path, claim }) => words.folderLabel(path, claim)).join(" ");
   return (
-    <Card
-      className="loops-resource"
-      style={styleOf(box)}
-      role="img"
-      aria-label={label}
-      title={label}
-      data-folders={folders.length}
-    >
+    <Card className="loops-resource" style={styleOf(box)} role="img" aria-label={label} title={label}>
       <Folder size="1em" aria-hidden />
       <b>{fitting(wordings, box.w / font - PADDING - ICON)}</b>
     </Card>

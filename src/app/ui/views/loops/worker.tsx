@@ -100,7 +100,7 @@ export function Worker({ place, showsReady, children, ...shared }: WorkerProps):
       style={styleOf(place.box)}
       detail={
         <>
-          {hasZone && <small data-worker-zone={host.zone}>{host.zone}</small>}
+          {hasZone && <small>{host.zone}</small>}
           {saysNoPower && <b className="text-bad">{text.stage.noPower}</b>}
         </>
       }

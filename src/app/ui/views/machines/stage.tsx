@@ -6,7 +6,7 @@ import { text } from "../../../i18n/text";
 import { optionalPart, preloadable } from "../../core/components/preloadable";
 import { useCluster } from "../../core/scene/cluster-store";
 import { useIsOpen } from "../../core/navigation/navigation";
-import { useIsNarrowed, useUi } from "../../core/settings/ui-store";
+import { useUi } from "../../core/settings/ui-store";
 import { useShowsAddresses } from "../../core/settings/map-details";
 import { Addresses } from "./addresses/lazy-addresses";
 import { Placement } from "./placement/lazy-placement";
@@ -117,8 +117,6 @@ export interface StageProps {
 export function Stage({ children }: StageProps): ReactNode {
   const around = useRef<HTMLElement>(null);
   useHoverHighlight();
-  const inspecting = useIsOpen("inspector");
-  const editing = useIsNarrowed();
   const showsAddresses = useShowsAddresses();
   const showsPlacement = useShowsPlacement();
   const drawn = useRef(showsAddresses);
@@ -135,9 +133,7 @@ export function Stage({ children }: StageProps): ReactNode {
       className="stage"
       aria-label={text.stage.label}
       tabIndex={-1}
-      data-inspecting={inspecting}
       data-view="machines"
-      data-editing={editing}
       {...entityHandlers}
     >
       {children}

@@ -48,7 +48,6 @@ export function Edges({ edges, items, font }: EdgesProps): ReactNode {
               state={isFailed ? "failed" : turn > 0 ? "current" : undefined}
               end={state ? "bar" : undefined}
               order={turn > 0 ? [turns.indexOf(turn), turns.length] : undefined}
-              data-relation={type}
             />
           );
         })}

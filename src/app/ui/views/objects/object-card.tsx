@@ -121,12 +121,10 @@ function ObjectCard(props: CardProps): ReactNode {
   const existing = {
     "data-entity": card.mark || undefined,
     "data-object": `${card.kind}/${card.name}`,
-    "data-note": note,
     "data-missing": missing?.key,
     "data-refused": card.refused && true,
     "data-lit": lit.length > 0 || undefined,
     "aria-label": label,
-    "data-broken-link": card.linkReason && true,
     isFailing:
       Boolean(card.refused ?? card.exhausted ?? card.linkReason) ||
       (missing !== undefined && missing.key !== "optional"),

@@ -63,7 +63,7 @@ export function LabAddress({ lab, hostedAt = publicPage(), classAt, classCode }:
     document.documentElement.lang,
   );
   return (
-    <p className="mt-[0.2em] text-[max(var(--min-font),0.7em)] text-mut" data-slide-lab={lab}>
+    <p className="mt-[0.2em] text-[max(var(--min-font),0.7em)] text-mut">
       {slideMessages().lab[link?.page ?? "own"]}{" "}
       {link && (
         <a

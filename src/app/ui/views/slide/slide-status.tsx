@@ -22,7 +22,7 @@ export function SlideStatus({ isShown }: { readonly isShown: boolean }): ReactNo
   // A step's caption already describes the change that is in progress.
   const isInterrupted = useSlide(({ slide }) => slide?.isInterrupted === true);
   return (
-    <div className="slide-status" role="status" data-slide-status={tone}>
+    <div className="slide-status" role="status">
       {isShown && tone !== "good" && (tone !== "busy" || isInterrupted) && (
         <p data-tone={tone}>
           <i className={`dot ${tone}`} />

@@ -9,7 +9,7 @@ const MAX_REASONS = 3;
 export function ProblemCause({ problem }: { readonly problem: Problem }): ReactNode {
   const reasons = useInspection(problem.subject)?.why.reasons.slice(0, MAX_REASONS) ?? [];
   return (
-    <span className="block max-w-[36em] wrap-anywhere whitespace-normal" data-problem-cause>
+    <span className="block max-w-[36em] wrap-anywhere whitespace-normal">
       {reasonsText(reasons) || problem.message}
     </span>
   );

@@ -28,7 +28,6 @@ function Squares({ want, have }: NonNullable<Row["count"]>): ReactNode {
     return (
       <i
         key={at}
-        data-square={kind}
         className={clsx(
           "mr-[0.25em] inline-block size-[1em] rounded-[0.25em] border-2 align-[-0.15em]",
           SQUARES[kind],

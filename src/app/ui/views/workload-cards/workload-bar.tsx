@@ -28,7 +28,7 @@ function Focused({ workload, list, children }: FocusedProps): ReactNode {
   const tally = useTally(workload, pods);
   const isSelected = useSelected("workload", workload.id);
   return (
-    <div className="bar-workload" data-workload={workload.id} data-focused>
+    <div className="bar-workload" data-workload={workload.id}>
       <div className={clsx("bar-head", isSelected && "selected")}>
         <div>
           <ListButton workload={workload} list={list} />

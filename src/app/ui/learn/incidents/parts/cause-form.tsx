@@ -105,11 +105,7 @@ function Foot({ draft, onChange, verdict, question: { named, count }, isShown }:
   };
   return (
     <div className="flex flex-none flex-wrap items-center gap-x-3 gap-y-1.5">
-      <div
-        role="status"
-        className="min-h-[1.5em] w-full text-mut low:w-auto low:flex-1"
-        data-cause-verdict={verdict}
-      >
+      <div role="status" className="min-h-[1.5em] w-full text-mut low:w-auto low:flex-1">
         {status()}
       </div>
       {typeof answer !== "string" && (

@@ -60,7 +60,7 @@ export function ObjectLines({ objects, kinds, draft, onChange }: Props): ReactNo
   };
   return (
     <>
-      {isRelease && <small data-release-note>{withCodeSpans(words.aboutRelease)}</small>}
+      {isRelease && <small>{withCodeSpans(words.aboutRelease)}</small>}
       <div
         role="radiogroup"
         tabIndex={-1}

@@ -50,9 +50,7 @@ export function DebriefFacts(props: Props): ReactNode {
   return (
     <div className="grid grid-cols-1 gap-1">
       <h3 className="text-[1.19em]/tight wrap-anywhere phone:text-[1em]">{title}</h3>
-      <p className="text-[0.94em] text-mut" data-debrief-facts>
-        {facts.filter(Boolean).join(" · ")}
-      </p>
+      <p className="text-[0.94em] text-mut">{facts.filter(Boolean).join(" · ")}</p>
     </div>
   );
 }

@@ -24,7 +24,7 @@ export function ResponsesCard({ site, errors }: Responses): ReactNode {
   const last = errors.at(-1);
   const okCount = errors.filter((error) => error === "").length;
   return (
-    <Card className="grid grid-cols-1 gap-0.5 px-3 py-1.5" data-user-responses={okCount}>
+    <Card className="grid grid-cols-1 gap-0.5 px-3 py-1.5">
       <div className="flex flex-wrap items-center gap-x-1.5 font-semibold">
         <Users className="size-[1em] flex-none" role="img" aria-label={words.title} />
         <span className="flex-1" translate="no">

@@ -43,12 +43,7 @@ interface StepProps {
 /** A numbered part of the work. A tick replaces its number. */
 const WorkStep = ({ part, title, isDone, isCurrent, children }: StepProps): ReactNode => (
   <section className="grid grid-cols-1 gap-1.5">
-    <h3
-      className="flex items-center gap-[0.5em]"
-      tabIndex={-1}
-      data-incident-part={part}
-      data-panel-focus={isCurrent || undefined}
-    >
+    <h3 className="flex items-center gap-[0.5em]" tabIndex={-1} data-panel-focus={isCurrent || undefined}>
       <span
         className={clsx(
           "grid size-[1.6em] flex-none place-items-center rounded-full border-2 leading-none",

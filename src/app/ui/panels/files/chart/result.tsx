@@ -82,7 +82,7 @@ function Rendered({ folder, input, file, preview }: Props): ReactNode {
         </small>
       </h2>
       {lines && lines.length > 0 && <ResultText lines={lines} marked={marked} onChoose={onChoose} />}
-      <div className="chart-notes" data-chart-notes>
+      <div className="chart-notes">
         {!lines && <p>{words.noResult}</p>}
         {current && isTruncated && <p>{words.truncated}</p>}
         {current?.length === 0 && !isTruncated && <p>{words.emptyResult}</p>}

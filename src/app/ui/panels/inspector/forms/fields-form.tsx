@@ -68,7 +68,6 @@ export function FieldsForm({
         ) : (
           <details
             key={group}
-            data-group={group}
             ref={
               members.some(({ id }) => errors.has(id))
                 ? (details) => details?.setAttribute("open", "")

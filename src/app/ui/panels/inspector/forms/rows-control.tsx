@@ -82,7 +82,6 @@ export function RowsControl({ label, control, rows, onChange }: RowsControlProps
           tone="plain"
           className="col-span-full justify-self-start px-0"
           aria-expanded={isExpanded}
-          data-built-in
           onClick={() => setExpanded(!isExpanded)}
         >
           <ChevronRight size={13} className={isExpanded ? "rotate-90" : undefined} aria-hidden />

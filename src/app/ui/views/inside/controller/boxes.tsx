@@ -67,7 +67,7 @@ function differenceText(object: CachedObjectView, other: CachedObjectView): stri
 export function StoredObject({ missed: { stored, cached } }: { readonly missed: MissedWrite }): ReactNode {
   const words = insideMessages().controller;
   return (
-    <span className="stored-object" data-stored>
+    <span className="stored-object">
       {words.inEtcd(stored.kind, stored.name)} <em>{differenceText(stored, cached) || words.newer}</em>
     </span>
   );

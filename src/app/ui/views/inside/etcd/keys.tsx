@@ -80,7 +80,7 @@ export function Keys({
 
   const { isReached } = useStation("apply");
   return (
-    <Box className="etcd-keys" data-browsed={isBrowsed}>
+    <Box className="etcd-keys">
       <div className="flex justify-between">
         <Heading title={words.keeps} term={keys ? words.size(keys.total, keys.revision) : words.noKeys} />
         {isBrowsed && (

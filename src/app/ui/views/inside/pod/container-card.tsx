@@ -34,7 +34,7 @@ function Usage({ resource, used, usedBefore, request, limit }: UsageProps): Reac
   const percent = (amount: number): string => `${Math.min(100, (100 * amount) / max)}%`;
   const isChanged = Math.abs((used ?? 0) - (usedBefore ?? used ?? 0)) > MARKED_SHARE * (limit || Infinity);
   return (
-    <div className="usage" data-resource={resource}>
+    <div className="usage">
       <span>
         {words.resources[resource]}{" "}
         <b>
@@ -68,7 +68,7 @@ function Foot(props: ContainerProps): ReactNode {
       {showsActual && ports.length > 0 && <b>{words.listens(ports.map((port) => `:${port}`).join(" "))}</b>}
       {showsActual &&
         container.calls.map(({ to, address, isOk }) => (
-          <b key={to} className={isOk ? "" : "text-bad"} data-local-call={to}>
+          <b key={to} className={isOk ? "" : "text-bad"}>
             {words.calls(address)}
           </b>
         ))}
@@ -139,12 +139,12 @@ export function ContainerCard({
         </p>
       </div>
       {lastExit && (content !== "lists" || !filePlacesOf(pod, container, before, false).some(isOwn)) && (
-        <p data-last-exit={exit.cause} data-tone={lastExit.tone}>
+        <p data-tone={lastExit.tone}>
           {words.lastExit} <strong>{lastExit.text}</strong>
         </p>
       )}
       {showsActual && container.differs && (
-        <p data-reported>
+        <p>
           {words.reported} <b>{reportedLabel(container).text}</b>
         </p>
       )}

@@ -101,7 +101,6 @@ export function MemoryLane({
             <PlotLabel
               key={kill.at}
               className="size-[0.7em] -translate-x-1/2 translate-y-1/2 rounded-full bg-bad"
-              data-oom-kill
               scale={scale}
               sample={kill}
             />

@@ -44,7 +44,6 @@ function Volume({ volume, column, pod, before, showsActual, isConnected }: Volum
       style={styleVars({ "--column": column })}
       data-pod-volume={name}
       data-volume={type === "persistentVolumeClaim" ? `${pod.namespace}/${source}` : undefined}
-      data-type={isMissing ? "missing" : type}
       data-files={files?.path}
       data-outcome={files?.outcome}
       data-object={

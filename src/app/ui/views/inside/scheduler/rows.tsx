@@ -154,9 +154,7 @@ function FilteredNodeRow({
           <Reason row={row} attempt={attempt} />
         </Result>
         {victims[0] !== undefined && (
-          <em data-victims title={victims.join(", ")}>
-            {words.preempts(victims[0], victims.length - 1)}
-          </em>
+          <em title={victims.join(", ")}>{words.preempts(victims[0], victims.length - 1)}</em>
         )}
       </div>
       {isNominated && <em>{words.nominated}</em>}

@@ -118,7 +118,7 @@ function Pods({ node, service }: NodeCardProps): ReactNode {
         );
       })}
       {pods.length > listed.length && (
-        <small data-more-pods>{addressMessages().morePods(pods.length - listed.length)}</small>
+        <small>{addressMessages().morePods(pods.length - listed.length)}</small>
       )}
     </div>
   );
@@ -176,7 +176,7 @@ export function NodeCard(props: NodeCardProps): ReactNode {
       {node.podCidr && (
         <small className="pod-range">
           {addressMessages().podRange}{" "}
-          <code data-pod-range={node.podCidr}>
+          <code>
             <InRange address={node.podCidr} range={node.podCidr} />
           </code>
         </small>

@@ -114,7 +114,6 @@ export function TopRow({
           as="button"
           className="address-box"
           isSelected={isSelected}
-          data-rules-of={service}
           data-entity={isEntity ? entityMark("service", service) : undefined}
           data-service={isEntity ? service : undefined}
           disabled={!view}
@@ -155,7 +154,7 @@ export function FoldedNodes({ nodes, entrance }: FoldedNodesProps): ReactNode {
         <FoldedHost key={node.name} id={node.name} node={node} health={healthOf(node)} />
       ))}
       {nodes.length > shown.length && (
-        <small data-more-nodes>{addressMessages().moreNodes(nodes.length - shown.length)}</small>
+        <small>{addressMessages().moreNodes(nodes.length - shown.length)}</small>
       )}
     </div>
   );
@@ -164,7 +163,7 @@ export function FoldedNodes({ nodes, entrance }: FoldedNodesProps): ReactNode {
 function PacketLine({ packet }: { readonly packet: Packet }): ReactNode {
   const words = addressMessages();
   const address = (end: "source" | "destination"): ReactNode => (
-    <code data-packet={end}>
+    <code>
       <Value isChanged={packet[end] !== packet.sent[end]}>{packet[end]}</Value>
     </code>
   );

@@ -68,7 +68,7 @@ function Group({ group, match, before }: GroupProps & Pick<RulesBoxProps, "befor
       {comparedRows(group, before).map((row) => (
         <Row key={row.target} group={group} match={match} row={row} />
       ))}
-      {group.omittedRows > 0 && <small data-more-rules>{words.moreRules(group.omittedRows)}</small>}
+      {group.omittedRows > 0 && <small>{words.moreRules(group.omittedRows)}</small>}
       {group.local && <small>{words.local[group.local]}</small>}
       {others.length > 0 && (
         <small data-same-rules>
@@ -141,7 +141,7 @@ export function RulesBox(props: RulesBoxProps): ReactNode {
   );
   const isOutdated = node.isOutdated && !isHidden;
   const isFolded = isPassedBy && !isSelected;
-  const none = <small data-no-rules>{words.empty[isHidden ? "hidden" : reason]}</small>;
+  const none = <small>{words.empty[isHidden ? "hidden" : reason]}</small>;
   const more = !isHidden && !isFolded && omitted > 0 && <small>{words.moreAddresses(omitted)}</small>;
   const protocols = [...new Set(groups.map(({ protocol }) => protocol))].join(", ");
   return (

@@ -69,13 +69,7 @@ export function FoldedParts({ host, parts, area }: FoldedPartsProps): ReactNode 
           ))}
         </button>
       )}
-      <div
-        className="folded"
-        hidden={!isOpen}
-        data-away={!isOpen}
-        data-on-card={area && ""}
-        style={area && styleOf(area)}
-      >
+      <div className="folded" hidden={!isOpen} data-on-card={area && ""} style={area && styleOf(area)}>
         {parts.map((process) => (
           <ProcessBox key={process.id} process={process} rect={undefined} form="small" />
         ))}

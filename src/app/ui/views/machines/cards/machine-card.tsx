@@ -2,7 +2,6 @@
 import { memo } from "react";
 import type { ReactNode } from "react";
 import type { HostView } from "../../../../worker/protocol/protocol";
-import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { styleVars } from "../../../core/components/style-vars";
 import {
   HostCard,
@@ -135,11 +134,8 @@ function MasterFold(props: {
   return <FoldedParts host={host} parts={parts} area={isFree ? pods : undefined} />;
 }
 
-const DENSITY = { figures: "full", large: "full", names: "full", small: "medium", signs: "narrow" } as const;
-
 export const MachineCard = memo(function MachineCard({ id, plan, places }: MachineProps): ReactNode {
   const host = useHost(id);
-  const isNarrated = useCluster((state) => sceneOf(state)?.beat?.about.includes(id) === true);
   const truth = useTruth();
   const leadsCloud = useCloudLeader() === id;
   if (!host) return null;
@@ -161,12 +157,8 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       style={styleVars({ "--card-height": `${plan.h}px` })}
       data-kind={host.kind}
       data-form={form}
-      data-density={DENSITY[form]}
-      data-told-here={isNarrated}
-      data-beyond={false}
       data-small={!isWorker && form === "signs" ? "" : undefined}
       data-open={!isCompact}
-      data-pods={places.get(0)?.level}
       data-narrow={plan.w < NARROW_WIDTH || undefined}
     >
       {!plan.covered && <CardLines plan={plan} running={running} leadsCloud={leadsCloud} />}

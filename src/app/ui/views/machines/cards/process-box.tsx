@@ -117,7 +117,7 @@ export const ProcessBox = memo(function ProcessBox({
           </span>
         )}
         {hasRole && <MemberRole member={state} learner={learner} />}
-        {learner && !hasRole && <em data-learner={learner.percent}>{learner.percent} %</em>}
+        {learner && !hasRole && <em>{learner.percent} %</em>}
         {isEtcd && form !== "signs" && !isSlot && !transition && (
           <MemberValue host={process.host} letters={(w / textSizeOf(form) - COPY.offset) / COPY.letter} />
         )}

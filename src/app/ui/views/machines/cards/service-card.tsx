@@ -46,7 +46,6 @@ export function ServiceCard({ id, isCompact = false }: ServiceCardProps): ReactN
         isOff && "unpowered",
       )}
       title={`${kind} ${namespace}/${name}${broken ? `: ${linkReason(broken)}` : ""}`}
-      data-broken-link={broken?.key}
       data-entity={entityMark("service", id)}
       data-service={id}
       data-compact={isCompact || undefined}

@@ -22,7 +22,7 @@ export function MemberRole({ member: { role, problem, progress }, learner }: Rol
   if (problem === "no-power" || problem === "stopped" || role === "down") return null;
   const state = problem ?? progress ?? role;
   return (
-    <span className="etcd-role" data-member={state} data-problem={problem} data-learner={learner?.percent}>
+    <span className="etcd-role" data-member={state} data-problem={problem}>
       {role === "leader" && <Crown size={17} />}
       {text.masters.roles[state]}
       {learner && ` ${learner.percent} %`}

@@ -43,7 +43,7 @@ export function Etcd({ host }: { readonly host: HostView }): ReactNode {
               : text.phone.etcd[etcd.role]}
       </span>
       {host.learner ? (
-        <span data-learner={host.learner.percent}>{host.learner.percent} %</span>
+        <span>{host.learner.percent} %</span>
       ) : (
         <MemberValue host={host.id} letters={COPY_LETTERS} />
       )}

@@ -170,9 +170,9 @@ export function PlacedNode(props: PlacedNodeProps): ReactNode {
       {folders.map((folder) => (
         <StorageCard key={folder.view.id} storage={folder} />
       ))}
-      {more > 0 && <p data-more={more}>{objectsMessages().disks.moreFolders(more)}</p>}
+      {more > 0 && <p>{objectsMessages().disks.moreFolders(more)}</p>}
       {nominee && (
-        <Card as="p" isActing className="truncate px-[0.4em] font-semibold" data-nominee={nominee.name}>
+        <Card as="p" isActing className="truncate px-[0.4em] font-semibold">
           {objectsMessages().nodes.nominated(nominee.shortName)}
         </Card>
       )}

@@ -75,18 +75,13 @@ function Facts({
               "rounded-[0.3em] px-[0.3em] font-bold",
               priority === topPriority ? "bg-ink text-bg" : "bg-card text-ink ring ring-mut",
             )}
-            data-priority={priority}
           >
             {words.priority(priority)}
           </b>
           {isPreempted && <b className="font-bold text-bad">{words.preempted}</b>}
         </span>
       )}
-      {keys.length > 0 && (
-        <b className="truncate font-bold text-ink" data-tolerates={keys.join()}>
-          {words.tolerates(keys)}
-        </b>
-      )}
+      {keys.length > 0 && <b className="truncate font-bold text-ink">{words.tolerates(keys)}</b>}
     </>
   );
 }
@@ -123,7 +118,6 @@ function PlacedPod({ pod, resources, differences, omitted }: PlacedPodProps): Re
             sign ? "w-[1.45em]" : "w-[0.5em]",
             BANDS[(letter.charCodeAt(0) + Number(letter.slice(1) || 1) - 1) % BANDS.length],
           )}
-          data-workload-letter={letter}
         >
           {sign && <SignText sign={sign} />}
         </b>

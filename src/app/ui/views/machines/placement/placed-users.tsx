@@ -55,7 +55,6 @@ function routeUsers(
               [x, bottom(users)],
               [x, y],
             ],
-        "data-users-to": id,
       },
     ];
   });

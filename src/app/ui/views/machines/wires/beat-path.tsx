@@ -47,7 +47,6 @@ function Comparison({
   return (
     <p
       className="compared"
-      data-inside={false}
       style={{
         left: end,
         top: centreY(balancer),

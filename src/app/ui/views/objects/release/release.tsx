@@ -52,7 +52,7 @@ function Heading({
         {namespace !== "default" && <small>{words.inNamespace(namespace)}</small>}
       </span>
       {namesSecrets && first && last && (
-        <small data-release-secrets>
+        <small>
           {first === last ? "Secret" : "Secrets"} <code>{first.secret}</code>
           {first !== last && (
             <>

@@ -87,7 +87,7 @@ function Workload(props: Group & { readonly isDense: boolean }): ReactNode {
         <Title {...title}>
           <small>{kind}</small> <Name name={name} />
         </Title>
-        {declaredReplicas !== undefined && <b data-declared>{words.declared(declaredReplicas)}</b>}
+        {declaredReplicas !== undefined && <b>{words.declared(declaredReplicas)}</b>}
         {isMissing ? (
           <b>{words.missing}</b>
         ) : (

@@ -157,7 +157,7 @@ export function HostSigns({ host }: HostProps): ReactNode {
         </span>
       )}
       {!off && host.diskSlowdown !== undefined && (
-        <span className="slow-disk" title={text.stage.slowDisk(host.diskSlowdown)} data-slow-disk>
+        <span className="slow-disk" title={text.stage.slowDisk(host.diskSlowdown)}>
           <HardDrive size={16} aria-hidden /> ×{host.diskSlowdown}
         </span>
       )}

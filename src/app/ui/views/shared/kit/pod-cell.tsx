@@ -104,7 +104,7 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
   const countdown = backoff && <Retry id={countdownId} end={backoff.end} isWorded={fitsRetry} />;
   const { readyContainers: count } = pod;
   const ready = count && !isGhost(pod, truth) && (
-    <b className="pod-figure" data-ready-containers>
+    <b className="pod-figure">
       {count.ready}/{count.total}
     </b>
   );
@@ -139,7 +139,6 @@ export const PodCell = memo(function PodCell(props: PodCellProps): ReactNode {
       data-change={props.change}
       style={style}
       hidden={hidden}
-      data-away={hidden}
       data-level={level}
       data-padded={(level === "card" && letters > name.length) || undefined}
       data-corner={(level === "name" && pod.revision === "new" && figure !== revision) || undefined}

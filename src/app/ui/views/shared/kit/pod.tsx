@@ -110,9 +110,7 @@ export function Pod({
             <Value isChanged={change === "changed" && !isCauseMarked}>
               {isGone ? text.pod.deleted : podStatusLabel(pod, truth)}
             </Value>{" "}
-            {count && !isGone && look !== "believed" && (
-              <b data-ready-containers>{`${count.ready}/${count.total}`}</b>
-            )}{" "}
+            {count && !isGone && look !== "believed" && <b>{`${count.ready}/${count.total}`}</b>}{" "}
             {backoff && (
               <span>
                 · {text.pod.retryIn} <Countdown id={countdownId} end={backoff.end} />

@@ -96,7 +96,7 @@ function Keys({ keys }: { readonly keys: readonly StoredKey[] }): ReactNode {
         <span>{words.key}</span> <span>{words.value}</span>
       </small>
       {keys.slice(0, MAX_KEYS).map(({ key, omitted, field, value }) => (
-        <span key={key} className="masters-value" data-etcd-key={key}>
+        <span key={key} className="masters-value">
           <code>
             {key.split(/(?<=.\/)/).map((piece, at) => (
               <KeyPiece key={at} piece={piece} omitted={omitted} />

@@ -80,13 +80,13 @@ export function routeMasters(routed: Routed, { parent, em, boxOf }: Measurement)
       ...rest,
     });
 
-  for (const { id, a, b } of cuts) {
+  for (const { a, b } of cuts) {
     const from = part(a);
     const to = part(b);
     const isUsed = transfers.some((one) => [a, b].includes(one.from) && [a, b].includes(one.to));
     if (!from || !to || isUsed) continue;
     const { points } = peerRoute(from, to, false, em, isBypass);
-    add(points, { meaning: "idle", state: "failed", "data-etcd-cut": id });
+    add(points, { meaning: "idle", state: "failed" });
   }
   // Where messages share a lane, those that arrived lie on top.
   for (const one of transfers.toSorted((a, b) => Number(b.state === "lost") - Number(a.state === "lost"))) {

@@ -139,7 +139,7 @@ function Storage({ chain: { storage: view, volume }, was, changes }: DrawnChain)
       data-part="storage"
       data-disk-names={names.join(" ")}
       change={changes.storage}
-      {...(isGone ? { "data-gone-resource": name } : hooks)}
+      {...(!isGone && hooks)}
     >
       <span className="storage-head">
         <Icon size="1.1em" aria-hidden />

@@ -79,7 +79,7 @@ export function Chains({ isSmall }: { readonly isSmall?: boolean }): ReactNode {
               <ChainRow key={drawn.id} drawn={drawn} />
             ))}
             {listed.length === 0 && <li>{words.empty}</li>}
-            {more > 0 && <li data-more={more}>{words.more(more)}</li>}
+            {more > 0 && <li>{words.more(more)}</li>}
           </ul>
           <MeasuredArrows route={route} />
         </Frame>

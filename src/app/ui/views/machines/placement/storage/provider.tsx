@@ -31,11 +31,7 @@ export function ZoneDisks({ disks, zone }: { readonly disks: Listed; readonly zo
 }
 
 export const MoreDisks = ({ disks: { more } }: { readonly disks: Listed }): ReactNode =>
-  more > 0 && (
-    <b className="ml-auto text-(--ink)" data-more={more}>
-      {objectsMessages().disks.more(more)}
-    </b>
-  );
+  more > 0 && <b className="ml-auto text-(--ink)">{objectsMessages().disks.more(more)}</b>;
 
 /** Holds the disks unless one of them is zonal. */
 export function Provider({ disks }: { readonly disks: Listed }): ReactNode {

@@ -163,16 +163,14 @@ function Names({ storage: { view, was } }: PartProps): ReactNode {
 export function StorageCard({ storage }: PartProps): ReactNode {
   const words = objectsMessages().disks;
   const { view, was, change } = storage;
-  const { id, type, name, zone, state, nodes, names } = view;
+  const { id, type, name, state, nodes, names } = view;
   const isGone = change === "gone";
   const claim = isGone ? undefined : view.claim && namespacedKey(view.claim);
   const [isSelected, wordingOf] = [useSelected("volume", `Volume/${claim}`), useWording(view)];
   const label = spokenText(storage, wordingOf);
   const Icon = type === "disk" ? HardDrive : Folder;
   const hooks =
-    type === "disk"
-      ? { "data-disk": name, "data-disk-zone": zone, "data-attached-to": nodes.join(" ") }
-      : { "data-folder": name };
+    type === "disk" ? { "data-disk": name, "data-attached-to": nodes.join(" ") } : { "data-folder": name };
   return (
     <div className="storage-place" data-storage={id}>
       <Labels storage={storage} wordingOf={wordingOf} />
@@ -181,7 +179,7 @@ export function StorageCard({ storage }: PartProps): ReactNode {
         {...(claim
           ? { as: "button", "data-entity": entityMark("volume", `Volume/${claim}`), "data-volume": claim }
           : { role: "img" })}
-        {...(isGone ? { "data-gone-resource": name } : hooks)}
+        {...(!isGone && hooks)}
         change={change}
         isSelected={isSelected}
         isActing={!isGone && hasChangedLine(storage)}
