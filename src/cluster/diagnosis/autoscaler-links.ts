@@ -3,7 +3,6 @@ import { groupOf } from "../../shared/kubernetes/api-group";
 import { isPodActive, joinKey } from "../../kubernetes/api/objects/meta";
 import { hasPodLevelRequests, specRequests } from "../../kubernetes/api/objects/pod-requests";
 import type { HorizontalPodAutoscaler, Pod } from "../../kubernetes/api/types";
-import { groupBy } from "../../shared/data/group-by";
 import { own } from "../../shared/data/own";
 import type { Recorded } from "../recorded";
 import { fieldIn, podField } from "./fields";
@@ -90,7 +89,7 @@ function mistypedTarget(apiVersion: string, written: string): MistypedTarget | u
 
 export function autoscalerLinks(objects: Recorded): BrokenLink[] {
   if (objects.horizontalPodAutoscalers.size === 0) return [];
-  const pods = groupBy(objects.pods.values(), (pod) => workloadOf(objects, pod));
+  const pods = Map.groupBy(objects.pods.values(), (pod) => workloadOf(objects, pod));
   return [...objects.horizontalPodAutoscalers.values()].flatMap((scaler): BrokenLink[] => {
     const { namespace, name } = scaler.metadata;
     const { apiVersion = "", kind: targetKind, name: target } = scaler.spec.scaleTargetRef;

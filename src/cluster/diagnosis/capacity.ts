@@ -3,7 +3,6 @@ import { milliValue, value } from "../../kubernetes/api/notation/quantity";
 import { isPodTerminal } from "../../kubernetes/api/objects/meta";
 import { podRequests } from "../../kubernetes/api/objects/pod-requests";
 import type { Node, Pod, PodSpec } from "../../kubernetes/api/types";
-import { groupBy } from "../../shared/data/group-by";
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import type { Recorded } from "../recorded";
 import type { Diagnosis, Shortage } from "./diagnosis";
@@ -22,7 +21,7 @@ const requestOf = (pod: Pod, resource: Resource): number =>
 
 /** The resource for which even the node with the most free capacity is too small. */
 export function shortageOf(pod: Pod, nodes: readonly Node[], pods: readonly Pod[]): Shortage | undefined {
-  const byNode = groupBy(pods, (one) => (isPodTerminal(one) ? undefined : one.spec.nodeName));
+  const byNode = Map.groupBy(pods, (one) => (isPodTerminal(one) ? undefined : one.spec.nodeName));
   for (const resource of ["cpu", "memory"] as const) {
     const [best] = nodes
       .map(({ metadata: { name: node }, status }) => {

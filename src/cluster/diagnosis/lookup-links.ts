@@ -2,7 +2,6 @@
 import { isDeleting, joinKey } from "../../kubernetes/api/objects/meta";
 import type { Container, Pod, Service } from "../../kubernetes/api/types";
 import type { FieldToCheck } from "../../shared/contracts/request-trace";
-import { groupBy } from "../../shared/data/group-by";
 import type { Recorded } from "../recorded";
 import { containersOf, type PodContainer } from "./evidence";
 import { fieldIn, podField } from "./fields";
@@ -212,7 +211,7 @@ const mayNameHost = ({ env = [], envFrom = [] }: Container): boolean =>
 
 /** The links of the pods whose variables name a host that is a Service only in another namespace. */
 export function configuredLinks(objects: Recorded): (readonly [uid: string, link: BrokenLink])[] {
-  const services = groupBy(objects.services.values(), ({ metadata }) => metadata.name);
+  const services = Map.groupBy(objects.services.values(), ({ metadata }) => metadata.name);
   // A pod with its own aliases or search domains may resolve the name.
   const pods = [...objects.pods.values()].filter(
     ({ spec }) => !spec.hostAliases && !spec.dnsConfig?.searches,

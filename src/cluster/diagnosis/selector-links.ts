@@ -3,7 +3,6 @@ import { isDeleting, joinKey, objectKey } from "../../kubernetes/api/objects/met
 import { ownContainers } from "../../kubernetes/api/objects/restarts";
 import { compileLabelSelector } from "../../kubernetes/api/requests/selector";
 import type { ApiObject, LabelSelector, Pod, Service } from "../../kubernetes/api/types";
-import { groupBy } from "../../shared/data/group-by";
 import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
 import type { Recorded } from "../recorded";
 import { fieldIn } from "./fields";
@@ -67,7 +66,7 @@ function unknownPortNames(objects: Recorded, templates: readonly Template[], ser
   const from = objectIdOf(service);
   const pods = selectedPods(service, objects.pods.values());
   const ready = pods.filter((pod) => isReadyEndpoint(service, pod));
-  const byOwner = groupBy(ready, (pod) => templateOwnerOf(objects, pod).id);
+  const byOwner = Map.groupBy(ready, (pod) => templateOwnerOf(objects, pod).id);
   const planned = templates.flatMap(({ id, spec }) => (spec && byOwner.has(id) ? spec.containers : []));
   return (service.spec.ports ?? []).flatMap((port, index) => {
     const problem = serviceProblem(service, pods, [], [port]);
@@ -91,7 +90,7 @@ function unknownPortNames(objects: Recorded, templates: readonly Template[], ser
 }
 
 export function serviceLinks(objects: Recorded, templates: readonly Template[]): BrokenLink[] {
-  const slices = groupBy(objects.endpointSlices.values(), serviceOfSlice);
+  const slices = Map.groupBy(objects.endpointSlices.values(), serviceOfSlice);
   return [...objects.services.values()].filter(hasSelector).flatMap((service): BrokenLink[] => {
     const { namespace, name } = service.metadata;
     const { selector = {}, ports = [] } = service.spec;

@@ -1,6 +1,5 @@
 /** Builds the Application view for a point in time. */
 import { namespacesOf } from "../../shared/contracts/views";
-import { groupBy } from "../../shared/data/group-by";
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { compareText } from "../../shared/text/compare";
 import { startedControllers } from "../../kubernetes/client/ingress-classes";
@@ -80,7 +79,7 @@ function withCallPaths(
     .flatMap((node) => targetsOf(node).map((to) => ({ from: node.id, to })));
   const links = [...edges, ...references];
   const reach = (near: "from" | "to", far: "from" | "to"): Set<string> => {
-    const index = groupBy(links, (link) => link[near]);
+    const index = Map.groupBy(links, (link) => link[near]);
     const found = new Set(own);
     for (const id of found) for (const link of index.get(id) ?? []) found.add(link[far]);
     return found;
@@ -158,7 +157,7 @@ export function applicationOf(cluster: Cluster, query: ApplicationQuery): Applic
   const endsOf = (call: LoggedCall): EdgeEnds => inventory.endsOf(call, call.port, call.request);
 
   const calls = lastResponses(callCounter.log.responses, time);
-  const targets = [...groupBy(calls.slice(-3), (call) => endsOf(call).to)];
+  const targets = [...Map.groupBy(calls.slice(-3), (call) => endsOf(call).to)];
   const latest = targets.sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
   const allEdges = withOneEntry(
     edgesOf(callCounter.series.values(), inventory, Math.floor(time / SECOND)),

@@ -1,6 +1,5 @@
 /** Sums the call counters into one edge for each caller and target. */
 import type { TraceRequest } from "../../shared/contracts/request-trace";
-import { groupBy } from "../../shared/data/group-by";
 import { at, textIn } from "../../shared/data/record";
 import { compareText } from "../../shared/text/compare";
 import { isPodReady } from "../../kubernetes/api/objects/meta";
@@ -146,7 +145,7 @@ function edgeOf(all: readonly CallSeries[], inventory: Inventory, end: number): 
 export function edgesOf(series: Iterable<CallSeries>, inventory: Inventory, second: number): CallEdge[] {
   const started = [...series].filter(({ firstSecond }) => firstSecond < second);
   const keyOf = ({ from, to }: EdgeEnds): string => `${from} ${to}`;
-  return [...groupBy(started, (one) => keyOf(endsOf(one, inventory)))]
+  return [...Map.groupBy(started, (one) => keyOf(endsOf(one, inventory)))]
     .sort(([a], [b]) => compareText(a, b))
     .flatMap(([, all]) => edgeOf(withoutPortTests(all, second), inventory, second) ?? []);
 }

@@ -1,5 +1,4 @@
 /** The routes, Services and workloads at one instant, and the lookup of a call's ends among them. */
-import { groupBy } from "../../shared/data/group-by";
 import { at, textIn } from "../../shared/data/record";
 import { compareText } from "../../shared/text/compare";
 import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
@@ -77,11 +76,11 @@ export class Inventory {
       jobs: { get: (key) => stored.get(`jobs/${key}`) },
     };
     this.policies = objects.filter((object) => isKind(object, "NetworkPolicy"));
-    this.pods = groupBy(
+    this.pods = Map.groupBy(
       objects.filter((object) => isKind(object, "Pod")),
       (pod) => templateOwnerOf(this.owners, pod).id,
     );
-    this.replicaSets = groupBy(
+    this.replicaSets = Map.groupBy(
       objects.filter((object) => isKind(object, "ReplicaSet")),
       (set) => controllerOf(set)?.uid ?? "",
     );
@@ -94,7 +93,7 @@ export class Inventory {
         // Replicas mostly have equal labels, and each set is compared with each Service.
         [...new Map(pods.map(({ metadata }) => [JSON.stringify(metadata.labels), metadata.labels])).values()],
       );
-    const slices = groupBy(
+    const slices = Map.groupBy(
       objects.filter((object) => isKind(object, "EndpointSlice")),
       (slice) => `Service/${serviceOfSlice(slice)}`,
     );

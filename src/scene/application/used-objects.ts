@@ -1,5 +1,4 @@
 /** Finds the ConfigMaps, Secrets and claims of a workload, and how its pods use them. */
-import { groupBy } from "../../shared/data/group-by";
 import { at, recordsIn, textIn } from "../../shared/data/record";
 import { compareText } from "../../shared/text/compare";
 import { sourcesIn } from "../../cluster/diagnosis/references";
@@ -101,7 +100,7 @@ export function separateHostPaths(pods: readonly Pod[]): string[] {
   const uses = pods.flatMap(({ spec: { nodeName, volumes = [] } }) =>
     volumes.flatMap(({ hostPath }) => (hostPath && nodeName ? { path: hostPath.path, nodeName } : [])),
   );
-  return [...groupBy(uses, ({ path }) => path)].flatMap(([path, all]) =>
+  return [...Map.groupBy(uses, ({ path }) => path)].flatMap(([path, all]) =>
     all.some(({ nodeName }) => nodeName !== all[0]?.nodeName) ? path : [],
   );
 }

@@ -1,6 +1,5 @@
 /** Sets chosen lines of a template beside their result, and folds the others. */
 import type { Columns, RenderedTemplate, ResultLine } from "../../shared/contracts/chart-render";
-import { groupBy } from "../../shared/data/group-by";
 import { isFold } from "./sizes";
 import type { ChartRow, CodeLine, Fold, Span } from "./types";
 
@@ -83,11 +82,11 @@ export class Listing {
     this.lines = text.replace(/\r?\n$/, "").split(/\r?\n/);
     this.result = result;
     this.#blocks = blocksOf(this.lines.length, result);
-    this.#actions = groupBy(
+    this.#actions = Map.groupBy(
       actions.map((one, action) => ({ ...one, action })),
       ({ line }) => line,
     );
-    this.#written = groupBy([...result.keys()], (index) => result[index]?.line ?? 0);
+    this.#written = Map.groupBy([...result.keys()], (index) => result[index]?.line ?? 0);
     this.#marks = marks;
   }
 

@@ -2,7 +2,6 @@
 import { isDeleting, isPodTerminal } from "../../kubernetes/api/objects/meta";
 import { claimKeysOf } from "../../kubernetes/api/objects/pod-claims";
 import type { PersistentVolume, PersistentVolumeClaim } from "../../kubernetes/api/types";
-import { groupBy } from "../../shared/data/group-by";
 import { namespacedKey } from "../../shared/kubernetes/namespaced-name";
 import { isClaim, isVolume } from "../captions/volume-caption";
 import { shortVolumeName } from "../loops/storage-values";
@@ -42,10 +41,10 @@ export function chainsOf(stored: StoredObjects, storage: readonly StorageView[])
       ? [...new Set(claimKeysOf(pod))].map((key) => ({ key, uid: pod.metadata.uid }))
       : [],
   );
-  const usesOf = groupBy(uses, ({ key }) => key);
-  const dataOf = groupBy(storage, ({ volume }) => volume?.name ?? "");
+  const usesOf = Map.groupBy(uses, ({ key }) => key);
+  const dataOf = Map.groupBy(storage, ({ volume }) => volume?.name ?? "");
   const unused = new Set(objects.filter(isVolume));
-  const volumesOf = groupBy([...unused], ({ spec }) => spec.claimRef?.uid ?? "");
+  const volumesOf = Map.groupBy([...unused], ({ spec }) => spec.claimRef?.uid ?? "");
   const claims = objects.filter(isClaim);
   const uids = new Set(claims.map(({ metadata }) => metadata.uid));
   const endOf = (volume: PersistentVolume | undefined): Pick<Chain, "volume" | "storage"> => ({

@@ -7,7 +7,6 @@ import type { PersistentVolume, Pod } from "../../kubernetes/api/types";
 import { RESOURCES_PREFIX } from "../../kubernetes/client/resource-log";
 import { REGION } from "../../kubernetes/cloud/cloud-api";
 import type { Micros } from "../../machine/kernel/time";
-import { groupBy } from "../../shared/data/group-by";
 import { displayName, namespacedKey } from "../../shared/kubernetes/namespaced-name";
 import { compareText } from "../../shared/text/compare";
 import { isClaim, isVolume } from "../captions/volume-caption";
@@ -75,7 +74,7 @@ function mountsAt({ podRecorder }: Cluster, time: Micros): MountsOn {
   const byNode = new Map(
     Array.from(podRecorder?.storage.mounts ?? [], ([node, log]) => [
       node,
-      groupBy(log.until(time).at(-1)?.mounts ?? [], ({ source }) => source),
+      Map.groupBy(log.until(time).at(-1)?.mounts ?? [], ({ source }) => source),
     ]),
   );
   return (node, source, volumes) =>
@@ -116,7 +115,7 @@ export function disksOf(cluster: Cluster, at?: Micros, withChains = false): Disk
   );
   const stored = withChains || disks.length + folders.length > 0 ? storedAt(cluster, at) : undefined;
   if (!stored) return { storage: [] };
-  const volumesOf = groupBy(
+  const volumesOf = Map.groupBy(
     [...stored.values()].filter(isVolume),
     (volume) => diskNameOf(volume) ?? (volume.spec.hostPath ?? volume.spec.local)?.path ?? "",
   );

@@ -1,6 +1,5 @@
 import { isStandInProcess } from "../actual";
 import { afterFirst } from "../../shared/text/path";
-import { groupBy } from "../../shared/data/group-by";
 import { isRecord } from "../../shared/data/record";
 import { formatTime } from "../../shared/time/time";
 import type {
@@ -345,7 +344,7 @@ function podLabelsIn(
   namespace: string | undefined,
 ): NonNullable<Inspection["podLabels"]> {
   const pods = [...cluster.recorded.pods.values()].filter(({ metadata }) => metadata.namespace === namespace);
-  const groups = groupBy(pods, ({ metadata }) => JSON.stringify(metadata.labels));
+  const groups = Map.groupBy(pods, ({ metadata }) => JSON.stringify(metadata.labels));
   return [...groups.values()].map((group) => ({
     labels: group[0]?.metadata.labels ?? {},
     count: group.length,

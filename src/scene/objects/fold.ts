@@ -1,5 +1,4 @@
 /** Folds objects into cards: large pod groups become squares, old revisions a pile, and duplicate edges are merged. */
-import { groupBy } from "../../shared/data/group-by";
 import type { Card, ObjectEdge, ObjectNode } from "./types";
 import type { Workloads } from "./workloads";
 
@@ -35,7 +34,7 @@ function cardsOf(nodes: readonly ObjectNode[], workloads: Workloads, isOnSlide: 
     nodes.map((node) => [node.id, { ...node, parent: workloads.parentOf(node.id) }]),
   );
   const gather = (as: "squares" | "pile", all: readonly ObjectNode[], minCount: number): void => {
-    for (const [parent, group] of groupBy(all, ({ id }) => workloads.parentOf(id))) {
+    for (const [parent, group] of Map.groupBy(all, ({ id }) => workloads.parentOf(id))) {
       const [first] = group;
       if (first === undefined || group.length < minCount) continue;
       const members = firstOf(group, Math.ceil((MAX_SQUARES * group.length) / all.length));

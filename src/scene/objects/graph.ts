@@ -1,6 +1,5 @@
 /** Builds the unfolded graph of owner references, selectors and name references in one namespace. */
 import { compareText } from "../../shared/text/compare";
-import { groupBy } from "../../shared/data/group-by";
 import { at, isRecord, textIn } from "../../shared/data/record";
 import { nearLabels } from "../../cluster/diagnosis/similar";
 import { controllerOf } from "../../kubernetes/api/objects/meta";
@@ -68,7 +67,7 @@ class GraphBuilder {
 
   constructor(stored: StoredObjects, namespace: string) {
     this.#namespace = namespace;
-    this.#byName = groupBy(stored, ([, { metadata }]) => metadata.name);
+    this.#byName = Map.groupBy(stored, ([, { metadata }]) => metadata.name);
     const all = [...stored].filter((entry) => homeNamespaceOf(entry) === namespace).sort(byAge);
     this.#own = all.filter(([, object]) => !revisionOfSecret(object));
     this.#pods = this.#own.filter(([, object]) => isKind(object, "Pod"));
@@ -211,7 +210,7 @@ class GraphBuilder {
 
   /** A workload may have no pods precisely because its template references a missing object. */
   #templates(): void {
-    const owners = groupBy(
+    const owners = Map.groupBy(
       [...this.edges.values()].filter(({ type }) => type === "owns"),
       ({ to }) => to,
     );
@@ -226,7 +225,7 @@ class GraphBuilder {
 
   #revisions(): void {
     const sets = this.#own.filter(([, object]) => builtInKind(object) === "ReplicaSet");
-    for (const [owner, all] of groupBy(sets, ([, set]) => controllerOf(set)?.uid)) {
+    for (const [owner, all] of Map.groupBy(sets, ([, set]) => controllerOf(set)?.uid)) {
       if (owner === undefined || all.length < 2) continue;
       const newest = all.toSorted(([, a], [, b]) => revisionOf(a) - revisionOf(b)).at(-1);
       for (const entry of all) {

@@ -1,6 +1,5 @@
 /** Removes the kinds that a slide or an address hides from a graph. */
 import type { HiddenKind } from "../../shared/contracts/views";
-import { groupBy } from "../../shared/data/group-by";
 import type { ObjectEdge, ObjectGraph, ObjectNode } from "./types";
 
 export const isHidden = (kind: string, hiddenKinds: readonly HiddenKind[]): boolean =>
@@ -11,8 +10,8 @@ const kindOf = ({ kind, summary }: ObjectNode): string => (summary?.key === "rel
 /** The owner of a hidden object takes over its edges to pods: a Service those of its EndpointSlices. */
 export function withoutKinds(graph: ObjectGraph, hiddenKinds: readonly HiddenKind[]): ObjectGraph {
   if (hiddenKinds.length === 0) return graph;
-  const outOf = groupBy(graph.edges, ({ from }) => from);
-  const into = groupBy(graph.edges, ({ to }) => to);
+  const outOf = Map.groupBy(graph.edges, ({ from }) => from);
+  const into = Map.groupBy(graph.edges, ({ to }) => to);
   const all = [...graph.nodes.values()];
   const hidden = new Set(all.filter((node) => isHidden(kindOf(node), hiddenKinds)).map(({ id }) => id));
   // These mean nothing without the hidden object.

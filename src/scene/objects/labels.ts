@@ -1,5 +1,4 @@
 /** Adds selectors to the drawn cards, and to the pods the labels that those selectors depend on. */
-import { groupBy } from "../../shared/data/group-by";
 import { at, isRecord, textIn } from "../../shared/data/record";
 import { compareText } from "../../shared/text/compare";
 import { controllerOf } from "../../kubernetes/api/objects/meta";
@@ -178,14 +177,14 @@ class Labeler {
   /** A group of squares stands for its pods if all of them are targets. */
   #targetsOf(pods: readonly ApiObject[]): string[] {
     const uids = pods.map(({ metadata }) => metadata.uid ?? "");
-    return [...groupBy(uids, (uid) => this.#groups.get(uid))].flatMap(([group, some]) =>
+    return [...Map.groupBy(uids, (uid) => this.#groups.get(uid))].flatMap(([group, some]) =>
       group?.folded?.count === some.length ? group.id : some,
     );
   }
 
   label(cards: readonly Card[]): Card[] {
     const { objects } = this.#graph;
-    const members = groupBy(this.#groups.keys(), (uid) => this.#groups.get(uid)?.id);
+    const members = Map.groupBy(this.#groups.keys(), (uid) => this.#groups.get(uid)?.id);
     return cards.map((card) => {
       const drawn = this.#selectors.get(card.id);
       if (drawn) {

@@ -1,5 +1,4 @@
 /** Builds the graph of subjects, bindings and roles that concern a namespace, without the cluster's own. */
-import { groupBy } from "../../shared/data/group-by";
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { compareText } from "../../shared/text/compare";
 import { findByName } from "../../kubernetes/api/registry";
@@ -48,7 +47,7 @@ function resourcesOf(rule: PolicyRule): string[] {
 
 /** Rules with the same verbs share a row. */
 export function ruleRows(rules: readonly PolicyRule[]): TableRow[] {
-  return [...groupBy(rules, ({ verbs }) => verbs.toSorted(compareText).join()).values()].map((same) => {
+  return [...Map.groupBy(rules, ({ verbs }) => verbs.toSorted(compareText).join()).values()].map((same) => {
     const items = [...new Set(same.flatMap(resourcesOf))];
     if (items.length > MAX_IN_WRITTEN_ORDER) items.sort((a, b) => a.length - b.length);
     return { heads: same[0]?.verbs ?? [], items };
@@ -69,7 +68,7 @@ class PermissionsBuilder {
   ) {
     this.#stored = stored;
     this.#namespace = namespace;
-    const refused = groupBy(
+    const refused = Map.groupBy(
       refusals.filter(({ pod }) => pod.metadata.namespace === namespace),
       ({ account }) => `serviceaccounts/${namespace}/${account}`,
     );
@@ -162,7 +161,7 @@ class PermissionsBuilder {
   #addPods(objects: NamespaceGraph["objects"], refused: ReadonlyMap<string, readonly Refusal[]>): void {
     const accounts = [...this.cards.values()].filter(({ id, role }) => role === "subject" && objects.has(id));
     if (accounts.length === 0) return;
-    const pods = groupBy(objects, ([, pod]) =>
+    const pods = Map.groupBy(objects, ([, pod]) =>
       isKind(pod, "Pod") ? pod.spec.serviceAccountName : undefined,
     );
     for (const card of accounts) {

@@ -1,5 +1,4 @@
 /** Reads an object's pod selector, and finds the pods that a selector matches. */
-import { groupBy } from "../../shared/data/group-by";
 import { compileLabelSelector } from "../../kubernetes/api/requests/selector";
 import type { ApiObject, LabelSelector } from "../../kubernetes/api/types";
 import { isKind } from "./stored";
@@ -48,7 +47,7 @@ export class PodIndex {
   }
 
   #having(key: string, values: readonly string[]): readonly ApiObject[] {
-    const byValue = this.#byKey.get(key) ?? groupBy(this.#pods, ({ metadata }) => metadata.labels?.[key]);
+    const byValue = this.#byKey.get(key) ?? Map.groupBy(this.#pods, ({ metadata }) => metadata.labels?.[key]);
     this.#byKey.set(key, byValue);
     const [first = [], ...others] = values.map((value) => byValue.get(value) ?? []);
     return others.length === 0 ? first : first.concat(...others);

@@ -1,5 +1,4 @@
 /** Groups graph nodes into workloads: an owner, its descendants, and the objects that select or serve them. */
-import { groupBy } from "../../shared/data/group-by";
 import type { ObjectEdge, ObjectGraph, ObjectNode } from "./types";
 
 /** Built-in kinds that get a card even without edges. */
@@ -22,15 +21,15 @@ export class Workloads {
 
   constructor(graph: ObjectGraph) {
     this.#graph = graph;
-    this.#into = groupBy(graph.edges, ({ to }) => to);
-    this.#outOf = groupBy(graph.edges, ({ from }) => from);
+    this.#into = Map.groupBy(graph.edges, ({ to }) => to);
+    this.#outOf = Map.groupBy(graph.edges, ({ from }) => from);
     for (const { from, to, type } of graph.edges) {
       const isFirst = type === "owns" && !this.#parents.has(to) && this.#isInTree(from) && this.#isInTree(to);
       // Owner references can form a cycle.
       if (isFirst && this.rootOf(from) !== to) this.#parents.set(to, from);
     }
     const nodes = [...graph.nodes.values()].filter((node) => this.#isRelevant(node));
-    for (const [id, tree] of groupBy(nodes.filter(isInTree), (node) => this.#workloadOf(node)))
+    for (const [id, tree] of Map.groupBy(nodes.filter(isInTree), (node) => this.#workloadOf(node)))
       this.members.set(id, this.#withRelated(tree));
     const taken = new Set([...this.members.values()].flatMap((ids) => [...ids]));
     const rest = nodes.filter(({ id }) => !taken.has(id));

@@ -11,7 +11,6 @@ import type { EndpointSlice, Pod } from "../../kubernetes/api/types";
 import { imageOf } from "../../kubernetes/node/runtime/known-images";
 import { containersOn, type ContainerShim } from "../../kubernetes/node/runtime/shims";
 import { SECOND } from "../../machine/kernel/time";
-import { groupBy } from "../../shared/data/group-by";
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { START_TIMEOUT, type ProblemInput } from "./input";
 import { memoizeByVersion } from "./memoize";
@@ -64,7 +63,7 @@ function endpointsOf(recorded: Recorded, slice: EndpointSlice): readonly Endpoin
 const backendsByPort = memoizeByVersion(
   ({ services, endpointSlices }) => services.version + endpointSlices.version,
   ({ recorded }): Backend[][] =>
-    [...groupBy(recorded.endpointSlices.values(), serviceOfSlice)].flatMap(([key = "", slices]) => {
+    [...Map.groupBy(recorded.endpointSlices.values(), serviceOfSlice)].flatMap(([key = "", slices]) => {
       const service = recorded.services.get(key);
       // Clients of a headless Service choose their own port.
       if (!service || !hasSelector(service) || service.spec.clusterIP === "None") return [];
@@ -72,14 +71,14 @@ const backendsByPort = memoizeByVersion(
       if (isInSystemNamespace(service.metadata) || service.metadata.namespace.endsWith("-system")) return [];
       return (service.spec.ports ?? []).map(({ name = "" }, index) => {
         // A named target port may have another number in each slice.
-        const byNumber = groupBy(
+        const byNumber = Map.groupBy(
           slices,
           ({ ports }) => ports?.find((one) => (one.name ?? "") === name)?.port,
         );
         return [...byNumber].flatMap(([targetPort, own]) => {
           if (targetPort === undefined) return [];
           const all = own.flatMap((slice) => endpointsOf(recorded, slice));
-          return [...groupBy(all, ({ workload }) => workload)].map(([workload, endpoints]): Backend => ({
+          return [...Map.groupBy(all, ({ workload }) => workload)].map(([workload, endpoints]): Backend => ({
             service,
             index,
             workload,

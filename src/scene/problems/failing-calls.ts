@@ -18,7 +18,6 @@ import type { Recorded } from "../../cluster/recorded";
 import { HISTORY_SECONDS, type CallFailure, type CallSeries } from "../../cluster/traffic/call-counter";
 import { isPodReady, objectKey } from "../../kubernetes/api/objects/meta";
 import type { Pod, Service } from "../../kubernetes/api/types";
-import { groupBy } from "../../shared/data/group-by";
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { baseName } from "../../shared/text/path";
 import type { Problem } from "../model/problems";
@@ -156,7 +155,7 @@ export function failingCallProblems(input: ProblemInput, listed: readonly Proble
   const ofPods = [...callCounter.series.values()].filter(({ ends }) => ends.pod);
   // A twin's stubs make no real calls.
   if (config.twin !== undefined || !ofPods.some(({ failure }) => failure)) return [];
-  const calls = [...groupBy(ofPods, ({ ends }) => `${ends.caller} ${ends.target}`)]
+  const calls = [...Map.groupBy(ofPods, ({ ends }) => `${ends.caller} ${ends.target}`)]
     .toSorted(([a], [b]) => compareText(a, b))
     .flatMap(([, all]) => failingCallOf(cluster, all) ?? []);
   const callers = new Set(

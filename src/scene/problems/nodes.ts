@@ -1,5 +1,4 @@
 /** Problems of Node objects that concern no single machine. */
-import { groupBy } from "../../shared/data/group-by";
 import { conditionHolds } from "../../kubernetes/api/objects/meta";
 import type { Node } from "../../kubernetes/api/types";
 import { hasNoExecute } from "../../kubernetes/controllers/nodes/condition-taints";
@@ -31,7 +30,7 @@ function addHeldEvictions({ cluster, hosts, pods }: ProblemInput, found: Problem
     ({ metadata }) => metadata.labels?.[EXCLUDED] === undefined,
   );
   const isAllDown = counted.every(isUnready);
-  for (const nodes of groupBy(counted, zoneKey).values()) {
+  for (const nodes of Map.groupBy(counted, zoneKey).values()) {
     const unready = nodes.filter(isUnready);
     const [down, total] = [unready.length, nodes.length];
     if (!isAllDown && evictionRate(zoneState({ ready: total - down, notReady: down }), total) > 0) continue;

@@ -1,6 +1,5 @@
 /** Compares a release's manifests with the objects in the cluster. */
 import type { ApiObject } from "../../kubernetes/api/types";
-import { groupBy } from "../../shared/data/group-by";
 import { at } from "../../shared/data/record";
 import { markOf } from "../objects/object-node";
 import { builtInKind, type StoredObjects } from "../objects/stored";
@@ -14,7 +13,7 @@ type Entry = readonly [subject: string, object: ApiObject];
 type Finder = (manifest: Manifest) => Entry | undefined;
 
 function finderOf(stored: StoredObjects): Finder {
-  const byName = groupBy(stored, ([, { metadata }]) => metadata.name);
+  const byName = Map.groupBy(stored, ([, { metadata }]) => metadata.name);
   return ({ kind, namespace, name }) =>
     byName
       .get(name)

@@ -1,5 +1,4 @@
 /** Sorts the pods of each workload that is rolling out into those of the old and of the new revision. */
-import { groupBy } from "../../shared/data/group-by";
 import { templateGeneration } from "../../kubernetes/api/kinds/daemon-set";
 import { controllerOf } from "../../kubernetes/api/objects/meta";
 import { sameTemplate } from "../../kubernetes/api/objects/pod-template";
@@ -14,7 +13,7 @@ function podsByOwner({ pods }: Recorded): ReadonlyMap<string | undefined, readon
   const active = [...pods.values()].filter(
     ({ status: { phase } }) => phase !== "Failed" && phase !== "Succeeded",
   );
-  return groupBy(active, (pod) => controllerOf(pod)?.uid);
+  return Map.groupBy(active, (pod) => controllerOf(pod)?.uid);
 }
 
 /**

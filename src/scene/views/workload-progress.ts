@@ -1,5 +1,4 @@
 /** The progress of each stored workload, computed once per revision of etcd. */
-import { groupBy } from "../../shared/data/group-by";
 import {
   isRollingOut,
   workloadProgress,
@@ -27,8 +26,8 @@ export function progressOf(recorded: Recorded, workload: Workload): Result {
 }
 
 function memoizedProgress(recorded: Recorded): (workload: Workload) => Result {
-  const sets = groupBy([...recorded.replicaSets.values()], (set) => controllerOf(set)?.uid);
-  const pods = groupBy(
+  const sets = Map.groupBy([...recorded.replicaSets.values()], (set) => controllerOf(set)?.uid);
+  const pods = Map.groupBy(
     recorded.statefulSets.size > 0 ? [...recorded.pods.values()] : [],
     (pod) => controllerOf(pod)?.uid,
   );

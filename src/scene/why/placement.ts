@@ -1,7 +1,6 @@
 /** Names the node labels and volume locations behind the scheduler's rejection of a node. */
 import { claimKeysOf } from "../../kubernetes/api/objects/pod-claims";
 import type { Node, PersistentVolume, Pod, PodSpec } from "../../kubernetes/api/types";
-import { groupBy } from "../../shared/data/group-by";
 import { baseName } from "../../shared/text/path";
 import type { Source } from "../source";
 import { because, type Reason, type Verdict, type VolumeLocation } from "./reasons";
@@ -118,7 +117,7 @@ export function placementReasons(
   if (!volume) return labels;
   const { claim, location, key } = volume;
   const hasPlaces = location.scope === "zone" || location.scope === "region";
-  const others = [...groupBy(hasPlaces ? nodes : [], ({ metadata }) => metadata.labels?.[key] ?? "")]
+  const others = [...Map.groupBy(hasPlaces ? nodes : [], ({ metadata }) => metadata.labels?.[key] ?? "")]
     .filter(([place]) => !location.names.includes(place))
     .map(([place, own]) => ({ place, nodes: own.map(({ metadata }) => metadata.name) }));
   return [because("volume-pinned", { claim, ...location, others }), ...labels];

@@ -1,5 +1,5 @@
 /** The charts of the simulated repositories, which have fewer values than the public charts of their names. */
-import { groupBy, isRecord, parseValuePath, textIn } from "../kit/shared";
+import { isRecord, parseValuePath, textIn } from "../kit/shared";
 import type { Chart } from "./chart";
 import { SIMPLIFIED } from "./repositories";
 import { describeRender } from "./sources/describe";
@@ -29,7 +29,7 @@ export function ignoredValuesWarning(chart: Chart, given: readonly ValueLayer[],
   const layers = isBuiltIn(chart) ? given : [own, ...given];
   if (layers.length === 0) return "";
   const { values } = describeRender({ chart, release: "", layers, trace, failure: undefined });
-  const ignored = groupBy(
+  const ignored = Map.groupBy(
     values.filter(({ isUsed }) => !isUsed),
     ({ path }) => ownerOf(chart, parseValuePath(path)),
   );

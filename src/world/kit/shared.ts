@@ -49,4 +49,3 @@ export { readTar, writeTar, type TarEntry } from "../../shared/encoding/tar";
 export { matchesWildcards, parseWildcards } from "../../shared/text/wildcards";
 export { lengthOf, spend, withBudget, WorkBudget } from "../../shared/programs/work-budget";
 export { parseValuePath, SET_PAIR, unescaped, type ValuePath } from "../../shared/text/value-path";
-export { groupBy } from "../../shared/data/group-by";

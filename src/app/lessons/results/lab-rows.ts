@@ -1,5 +1,4 @@
 /** Lists the files that each student has handed in for a lab. Only the teacher's own tests decide which counts. */
-import { groupBy } from "../../../shared/data/group-by";
 import type { HandedInLab, Submission } from "./students";
 
 export interface LabAttempt {
@@ -23,7 +22,9 @@ export function labRowOf(submissions: readonly Submission[], id: string): LabRow
     .toSorted((a, b) => Date.parse(b.saved) - Date.parse(a.saved));
   return {
     name: submissions[0]?.result.name ?? "",
-    attempts: [...groupBy(all, ({ work }) => work.filesHash).values()].flatMap(([newest]) => newest ?? []),
+    attempts: [...Map.groupBy(all, ({ work }) => work.filesHash).values()].flatMap(
+      ([newest]) => newest ?? [],
+    ),
   };
 }
 

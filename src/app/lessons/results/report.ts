@@ -1,5 +1,4 @@
 /** Decides which result files count for an assignment, and sums them up by question. */
-import { groupBy } from "../../../shared/data/group-by";
 import { compareText } from "../../../shared/text/compare";
 import { isBreakQuestion, type Answer, type Lesson, type Question } from "../format/lesson";
 import type { Problem } from "../format/problem";
@@ -64,7 +63,7 @@ export function assignmentsIn(
   const all = files.flatMap(({ content }) =>
     "key" in content || content.course ? [] : [idsOf(content).filter(isKnown)],
   );
-  return [...groupBy(all, assignmentKeyOf).values()]
+  return [...Map.groupBy(all, assignmentKeyOf).values()]
     .toSorted((a, b) => b.length - a.length || (b[0]?.length ?? 0) - (a[0]?.length ?? 0))
     .flatMap(([ids = []]) => (ids.length > 0 ? [ids] : []));
 }

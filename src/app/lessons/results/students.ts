@@ -1,5 +1,4 @@
 /** Groups result files by student. */
-import { groupBy } from "../../../shared/data/group-by";
 import type { ManifestFile } from "../../../shared/contracts/manifests";
 import type { ResultLab } from "./lab-record";
 import type { Result, ResultLesson } from "./result-file";
@@ -59,12 +58,12 @@ const mayBeSame = (a: Sender, b: Sender): boolean =>
 
 /** Joins the senders that nothing tells apart. One that could be either of two students stays alone. */
 function studentsAmong(namesakes: readonly Submission[]): readonly Sender[] {
-  const senders = Array.from(groupBy(namesakes, senderKeyOf).values(), senderOf);
+  const senders = Array.from(Map.groupBy(namesakes, senderKeyOf).values(), senderOf);
   const certain = senders.filter((sender) => {
     const matches = senders.filter((other) => mayBeSame(sender, other));
     return matches.every((a) => matches.every((b) => mayBeSame(a, b)));
   });
-  const students = groupBy(senders, (sender) =>
+  const students = Map.groupBy(senders, (sender) =>
     certain.includes(sender) ? certain.find((other) => mayBeSame(sender, other)) : sender,
   );
   return Array.from(students.values(), (same) => senderOf(same.flatMap(({ files }) => files)));
@@ -90,7 +89,7 @@ function withOwnName(student: Sender, all: readonly Sender[]): readonly Submissi
 
 /** Files with one name are one student's, unless their ids or the submitters in their paths differ. */
 export function groupByStudent(all: readonly Submission[]): readonly (readonly Submission[])[] {
-  return [...groupBy(all, ({ result }) => result.name.toLowerCase()).values()].flatMap((namesakes) => {
+  return [...Map.groupBy(all, ({ result }) => result.name.toLowerCase()).values()].flatMap((namesakes) => {
     const students = studentsAmong(namesakes);
     return students.length === 1 ? [namesakes] : students.map((student) => withOwnName(student, students));
   });

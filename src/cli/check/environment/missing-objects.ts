@@ -1,5 +1,4 @@
 /** Decides whether a missing object is declared, an assumption, or a failure. */
-import { groupBy } from "../../../shared/data/group-by";
 import type { Fields } from "../../../engine/twin/reading/objects";
 import type { Assumption } from "../assumptions";
 import type { StartupFailure } from "../evaluation/readiness";
@@ -61,7 +60,7 @@ export function resolveMissing(
 
 /** One failure for each object, with all of its reasons. */
 export const mergeFailures = (failures: readonly StartupFailure[]): readonly StartupFailure[] =>
-  [...groupBy(failures, ({ id }) => id)].map(([id, group]) => ({
+  [...Map.groupBy(failures, ({ id }) => id)].map(([id, group]) => ({
     ...group.find(({ check }) => check !== undefined),
     id,
     reasons: group.flatMap(({ reasons }) => reasons),

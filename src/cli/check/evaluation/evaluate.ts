@@ -8,7 +8,6 @@ import type {
 } from "../../../engine/scenarios/experiment";
 import { isReplacementBlocked } from "../../../engine/scenarios/runner/verdict";
 import { bySeverity } from "../../../engine/scenarios/rank";
-import { groupBy } from "../../../shared/data/group-by";
 import { findingText, scenarioReasonText } from "../../../app/i18n/scenarios";
 import type { StartupFailure } from "./readiness";
 import type { Minimum } from "../input/min-replicas";
@@ -155,7 +154,7 @@ function evaluateScenario(
     },
   );
   const below = findings.filter(({ kind }) => kind === "too-few-replicas");
-  const fewer = [...groupBy(below, ({ workload }) => policy.minimumOf(workload).copies)].flatMap(
+  const fewer = [...Map.groupBy(below, ({ workload }) => policy.minimumOf(workload).copies)].flatMap(
     ([needed, some]) => {
       const names = some.map(({ workload, least }) => `${workload.split("/").at(-1)} (${least})`);
       return needed > 1 ? `Workloads with fewer than ${needed} available replicas: ${names.join(", ")}.` : [];

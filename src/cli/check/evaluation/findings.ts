@@ -1,6 +1,5 @@
 /** Findings: one for each workload, kind of scenario and kind of problem. */
 import { compareText } from "../../../shared/text/compare";
-import { groupBy } from "../../../shared/data/group-by";
 
 /** Baselines store these keys. `apply` is the startup, before any fault is injected. */
 export const SCENARIO_KINDS = {
@@ -74,7 +73,7 @@ const bySeverity = (a: Violation, b: Violation): number =>
 
 /** Deduplicates and sorts, worst first. Failing occurrences of a finding take precedence over accepted ones. */
 export const mergeFindings = (all: readonly WorkloadFinding[]): readonly WorkloadFinding[] =>
-  [...groupBy(all.toSorted(bySeverity), keyOf).values()]
+  [...Map.groupBy(all.toSorted(bySeverity), keyOf).values()]
     .map((same) => (same.some(fails) ? same.filter(fails) : same))
     .flatMap((same) =>
       same.slice(0, 1).map((worst) => ({

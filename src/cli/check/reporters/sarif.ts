@@ -2,7 +2,6 @@
 import { createHash } from "node:crypto";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { groupBy } from "../../../shared/data/group-by";
 import { printable, printableJson } from "../../support/printable";
 import { fails, FINDING_KINDS, SCENARIO_KINDS, keyOf, type WorkloadFinding } from "../evaluation/findings";
 import type { Report } from "./report";
@@ -54,7 +53,7 @@ function resultOf(finding: WorkloadFinding, root: string, input: string): object
 export function sarifOf(report: Report, root: string, input: string): string {
   // GitHub ignores `suppressions`, and would open an alert for each accepted finding.
   const failing = report.findings.filter(fails);
-  const rules = [...groupBy(failing, ruleOf)].flatMap(([id, same]) =>
+  const rules = [...Map.groupBy(failing, ruleOf)].flatMap(([id, same]) =>
     same.slice(0, 1).map(({ kind, future }) => {
       const text = `${FINDING_KINDS[kind]} ${SCENARIO_KINDS[future]}`;
       return {

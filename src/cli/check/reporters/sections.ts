@@ -1,5 +1,4 @@
 /** Parts of the report that several output formats share. */
-import { groupBy } from "../../../shared/data/group-by";
 import { plural } from "../../../app/i18n/en/plural";
 import { twinMessages } from "../../../app/i18n/twin";
 import { fails, type WorkloadFinding } from "../evaluation/findings";
@@ -59,7 +58,7 @@ interface FailingWorkload {
 
 /** Returns the failing workloads, ordered by their most severe finding. */
 export const failingWorkloads = ({ findings }: Report): readonly FailingWorkload[] =>
-  [...groupBy(findings.filter(fails), ({ workload }) => workload)].map(([id, own]) => ({
+  [...Map.groupBy(findings.filter(fails), ({ workload }) => workload)].map(([id, own]) => ({
     title: fullTitleOf(id),
     place: [own[0]?.file, own[0]?.line].filter((part) => part !== undefined).join(":"),
     lines: own.map(findingLine),
@@ -69,7 +68,7 @@ export const failingWorkloads = ({ findings }: Report): readonly FailingWorkload
 
 /** A line for each workload, with its worst finding. */
 export function acceptedLines({ findings, baseline }: Report): readonly string[] {
-  const accepted = groupBy(
+  const accepted = Map.groupBy(
     findings.filter((one) => !fails(one)),
     ({ status, workload }) => `${status}  ${fullTitleOf(workload)}`,
   );
@@ -90,7 +89,7 @@ export function acceptedLines({ findings, baseline }: Report): readonly string[]
 /** One line for each workload, one for the cluster, and one for all unknown images. */
 export function assumptionLines({ assumptions }: Report): readonly string[] {
   const specific = assumptions.filter(({ kind }) => kind !== "unknown-image");
-  const lines = [...groupBy(specific, ({ workload }) => fullTitleOf(workload ?? "Cluster"))].map(
+  const lines = [...Map.groupBy(specific, ({ workload }) => fullTitleOf(workload ?? "Cluster"))].map(
     ([title, group]) => `${title}: ${[...new Set(group.map(({ message }) => message))].join(" ")}`,
   );
   const unknown = assumptions.length - specific.length;

@@ -1,5 +1,4 @@
 /** Finds the cause of a violation in the controller's recorded calls. Each cause states only recorded facts. */
-import { groupBy } from "../../../shared/data/group-by";
 import { isDeleting, objectKey, splitKey } from "../../../kubernetes/api/objects/meta";
 import type { Reconcile } from "../../../cluster/custom-controller/activity";
 import type { Causes, Entry } from "../results";
@@ -127,7 +126,7 @@ function relevantReconciles({ calls, driver, plan }: TestRun, since: number): Re
 }
 
 function thrown(run: TestRun): Diagnosis | undefined {
-  const byKey = [...groupBy(relevantReconciles(run, run.changedAt), ({ key }) => key).values()];
+  const byKey = [...Map.groupBy(relevantReconciles(run, run.changedAt), ({ key }) => key).values()];
   const failing = byKey.find((all) => all.findLast(({ endedAt }) => endedAt !== undefined)?.problem);
   const problem = failing?.findLast((reconcile) => reconcile.problem)?.problem;
   const first = failing?.find((reconcile) => reconcile.problem?.message === problem?.message);
@@ -156,7 +155,7 @@ function repetition({ calls, changedAt }: TestRun): Diagnosis | undefined {
   const stored = calls.storedSince(changedAt);
   const all = calls.writesSince(changedAt);
   // Blame the writes that changed an object, unless nearly all writes were no-ops.
-  const byLine = groupBy(
+  const byLine = Map.groupBy(
     stored.length * 20 > all.length ? stored : all,
     ({ line, method }) => `${line} ${method}`,
   );

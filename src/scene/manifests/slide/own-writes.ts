@@ -4,7 +4,6 @@ import { canBeFollowed, type Cluster } from "../../../cluster/cluster";
 import type { Command } from "../../../cluster/commands";
 import type { Prerequisite } from "../../../shared/contracts/slide-objects";
 import { deepEqual } from "../../../shared/data/deep-equal";
-import { groupBy } from "../../../shared/data/group-by";
 import { at } from "../../../shared/data/record";
 import { firstPart } from "../../../shared/text/path";
 import { userWritesOf, type UserWrite } from "../../inspection/archive";
@@ -20,7 +19,7 @@ interface OwnWrites {
 function writesByAction(cluster: Cluster): Map<Command | undefined, UserWrite[]> {
   const actions = cluster.history.entries.filter(({ command }) => canBeFollowed(command));
   let count = 0;
-  return groupBy(userWritesOf(cluster), (write) => {
+  return Map.groupBy(userWritesOf(cluster), (write) => {
     while ((actions[count]?.at ?? Infinity) < write.at) count++;
     return actions[count - 1]?.command;
   });

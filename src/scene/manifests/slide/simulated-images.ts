@@ -1,7 +1,6 @@
 /** Finds the images of a manifest that a real cluster cannot pull. */
 import { findImage, TEACHING } from "../../../kubernetes/node/runtime/known-images";
 import type { SimulatedImage } from "../../../shared/contracts/slide-objects";
-import { groupBy } from "../../../shared/data/group-by";
 import { at, isRecord, listIn, textIn } from "../../../shared/data/record";
 import { parseImageReference } from "../../../shared/kubernetes/image-reference";
 
@@ -25,7 +24,7 @@ function containersIn(value: unknown): readonly unknown[] {
 }
 
 export function simulatedImages(manifest: object): readonly SimulatedImage[] {
-  const byImage = groupBy(containersIn(at(manifest, "spec")), (container) => textIn(container, "image"));
+  const byImage = Map.groupBy(containersIn(at(manifest, "spec")), (container) => textIn(container, "image"));
   return [...byImage].flatMap(([name, containers]) => {
     const reference = parseImageReference(name);
     if (!reference?.repository.startsWith(TEACHING)) return [];

@@ -3,7 +3,6 @@ import { canBeFollowed, type Cluster } from "../../../cluster/cluster";
 import { DISK_DRIVER } from "../../../kubernetes/api/kinds/storage-class";
 import type { Micros } from "../../../machine/kernel/time";
 import type { SlideObject, SlideObjects } from "../../../shared/contracts/slide-objects";
-import { groupBy } from "../../../shared/data/group-by";
 import { textIn } from "../../../shared/data/record";
 import { firstPart } from "../../../shared/text/path";
 import type { UserWrite } from "../../inspection/archive";
@@ -74,7 +73,7 @@ export function slideObjects(cluster: Cluster, time: Micros): SlideObjects {
   const current = writes.filter(
     ({ subject, at, next }) => at > start || opening.get(subject)?.metadata.uid === next.metadata.uid,
   );
-  const own = groupBy(current, ({ subject }) => subject);
+  const own = Map.groupBy(current, ({ subject }) => subject);
   const known = new Map([
     ...current.map(({ subject, next }) => [subject, next] as const),
     ...opening,

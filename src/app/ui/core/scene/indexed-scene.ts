@@ -10,7 +10,6 @@ import type { LinkView, PolicyView, ServiceView } from "../../../../scene/model/
 import type { PodView } from "../../../../scene/model/pods";
 import type { Scene, SceneDelta } from "../../../../scene/model/scene";
 import type { VolumeView, WorkloadView } from "../../../../scene/model/workloads";
-import { groupBy } from "../../../../shared/data/group-by";
 import { compareText } from "../../../../shared/text/compare";
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
@@ -96,7 +95,7 @@ function listPods(scene: MutableScene, lists: SceneLists): void {
   const drawn = Object.values(scene.pods).filter(isDrawn);
   lists.podCount = drawn.length;
   lists.podsOf = {};
-  for (const [host, pods] of groupBy(drawn, (pod) => machineOf(scene, pod)))
+  for (const [host, pods] of Map.groupBy(drawn, (pod) => machineOf(scene, pod)))
     lists.podsOf[host] = pods.toSorted(bySlot);
 }
 

@@ -1,7 +1,6 @@
 /** A student's homework: the course page with only the assigned parts, and the pinned form that saves the result. */
 import { useEffect, useMemo, useState, type ReactNode } from "react";
 import { incidentItemsIn, incidentsOf, itemOfLab, labIdsIn } from "../../../../shared/contracts/assignment";
-import { groupBy } from "../../../../shared/data/group-by";
 import { courseMessages } from "../../../i18n/course";
 import { homeworkIncidentMessages } from "../../../i18n/homework-incidents";
 import { learningMessages } from "../../../i18n/learning";
@@ -122,7 +121,7 @@ export function HomeworkPage(): ReactNode {
       )}
       <ol className="grid grid-cols-1 gap-2">
         {Array.from(
-          groupBy(tasks, ({ item }) => unitOfItem(item)),
+          Map.groupBy(tasks, ({ item }) => unitOfItem(item)),
           ([unit, ofUnit]) => (
             <HomeworkRow key={unit?.id ?? ""} unit={unit} items={items} tasks={ofUnit} next={next} />
           ),

@@ -2,7 +2,6 @@
 import { clsx } from "clsx";
 import { Check } from "lucide-react";
 import { useDeferredValue, useLayoutEffect, useState, type ReactNode } from "react";
-import { groupBy } from "../../../../shared/data/group-by";
 import { incidentMessages } from "../../../i18n/incidents";
 import type { IncidentPart } from "../../../lessons/format/incident";
 import { withNames } from "../../../lessons/judge/check-evaluator";
@@ -34,7 +33,7 @@ function CommandsTab({
 }: DebriefProps & { readonly review: Review }): ReactNode {
   const words = incidentMessages().debrief;
   const { lines, clues, chains } = review;
-  const linksByLine = groupBy(chains.flat(), ({ seenBy }) => seenBy);
+  const linksByLine = Map.groupBy(chains.flat(), ({ seenBy }) => seenBy);
   const notes = new Map(
     [...linksByLine].flatMap(([line, links]) => {
       const note = links.map(({ text }, index) => (

@@ -1,5 +1,4 @@
 /** Searches the lessons, the articles' sections that link to them, the labs, and the glossary. */
-import { groupBy } from "../../../../shared/data/group-by";
 import type { Entry, Word } from "../../../i18n/en/glossary";
 import { lessonKeywords as germanKeywords } from "../../../i18n/de/lesson-keywords";
 import { lessonErrors, lessonKeywords } from "../../../i18n/en/lesson-keywords";
@@ -207,7 +206,7 @@ export class ContentIndex {
     isTyped: (name: string) => boolean,
     linked: readonly (string | undefined)[],
   ): readonly LessonResult[] {
-    const passages = groupBy(this.#passages.search(query), ([[entry]]) => entry);
+    const passages = Map.groupBy(this.#passages.search(query), ([[entry]]) => entry);
     const scored = Array.from(this.#lessons.search(query), ([entry, { score, wordsInName }]) => {
       const isExact = wordsInName > 0 && isTyped(entry.lesson.title);
       const own = (passages.get(entry) ?? [])

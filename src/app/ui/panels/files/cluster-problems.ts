@@ -2,7 +2,6 @@
 import type { Problem } from "../../../../scene/model/problems";
 import type { RejectedObject, UnsentManifest } from "../../../../shared/contracts/apply";
 import type { ManifestFile, ManifestObject } from "../../../../shared/contracts/manifests";
-import { groupBy } from "../../../../shared/data/group-by";
 import { compareText } from "../../../../shared/text/compare";
 import { clusterProblemText, rejectionText } from "../../../i18n/files";
 import { keyOf, lineOfField, type Named } from "../../core/files/object-lines";
@@ -114,7 +113,7 @@ function objectFinder(
   rejected: readonly RejectedObject[],
 ): (named: Named | RejectedObject) => ManifestObject | undefined {
   // kubectl reads the files in the order of their names, and the last outcome counts.
-  const byKey = groupBy(
+  const byKey = Map.groupBy(
     all.toSorted((a, b) => compareText(a.file, b.file)),
     keyOf,
   );

@@ -2,7 +2,6 @@
 import { create } from "zustand";
 import { MAX_RESULT_FILES } from "../../../../shared/contracts/result-kind";
 import { hasCandidateName, isIgnored } from "../../../../shared/contracts/result-archive";
-import { groupBy } from "../../../../shared/data/group-by";
 import { firstPart } from "../../../../shared/text/path";
 import type { TaskResult } from "../../../labs/results";
 import type { Lab } from "../../../lessons/format/lab";
@@ -148,7 +147,7 @@ const hasRoomFor = (files: readonly OpenedFile[]): boolean =>
 /** Stops early once the results exceed their limit. */
 async function readAll(picked: readonly PickedFile[]): Promise<readonly OpenedFile[]> {
   const all: OpenedFile[] = [];
-  const selected = [...groupBy(picked, ({ path }) => firstPart(path))].flatMap(([folder, files]) => {
+  const selected = [...Map.groupBy(picked, ({ path }) => firstPart(path))].flatMap(([folder, files]) => {
     if (files.length <= MAX_RESULT_FILES) return files;
     all.push({ path: folder, content: { key: "many-files" } });
     return files.filter(({ path }) => hasCandidateName(path));

@@ -1,6 +1,5 @@
 /** Decides what the table of incidents says about a student, on the screen and in the CSV file. */
 import type { IncidentItem } from "../../../../shared/contracts/assignment";
-import { groupBy } from "../../../../shared/data/group-by";
 import { homeworkIncidentMessages } from "../../../i18n/homework-incidents";
 import { homeworkLabMessages } from "../../../i18n/homework-labs";
 import { checkFailureText, repairMessage } from "../../../i18n/incident-results";
@@ -251,7 +250,7 @@ export function incidentRowsOf(
       ...new Set(student.files.flatMap(({ entries }) => entries.flatMap((one) => commandsKeyOf(one) ?? []))),
     ].map((key) => ({ key, student })),
   );
-  const byCommands = groupBy(keys, ({ key }) => key);
+  const byCommands = Map.groupBy(keys, ({ key }) => key);
   return students.flatMap((student) => {
     const { name, files } = student;
     const judged = files.map((file) => {

@@ -1,5 +1,4 @@
 /** Divides the picture's width among its columns, in em. */
-import { groupBy } from "../../../../shared/data/group-by";
 import { namespaceOf, type Card, type Drawing, type Link, type Tier } from "./drawing";
 import { clamp, naturalWidth, PADDING, titleWidth } from "./sizes";
 import {
@@ -33,9 +32,9 @@ export interface Structure {
 }
 
 export function structureOf({ entries, tiers, links }: Drawing): Structure {
-  const linksFrom = groupBy(links, ({ from }) => from);
+  const linksFrom = Map.groupBy(links, ({ from }) => from);
   const fronts = new Set(tiers.flatMap((tier) => tier.fronts.map(({ key }) => key)));
-  const selections = groupBy(
+  const selections = Map.groupBy(
     links.filter(({ from, isAlias }) => fronts.has(from) && !isAlias),
     ({ to }) => to,
   );

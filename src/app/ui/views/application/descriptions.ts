@@ -1,6 +1,5 @@
 /** Says in words what the lines from each card show, for a screen reader and a tooltip. */
 import { applicationMessages } from "../../../i18n/application";
-import { groupBy } from "../../../../shared/data/group-by";
 import { cardsOf, type Drawing } from "./drawing";
 import { titleOf } from "./labels";
 
@@ -15,9 +14,9 @@ export function describeLinks(drawing: Drawing): ReadonlyMap<string, string> {
   ]);
   const links = drawing.links.filter(({ meaning }) => meaning !== "former");
   return new Map(
-    [...groupBy(links, ({ from }) => from)].map(([key, all]) => {
+    [...Map.groupBy(links, ({ from }) => from)].map(([key, all]) => {
       const sentences = [
-        ...groupBy(all, ({ meaning, state, isPodError }) => `${meaning} ${state} ${isPodError}`).values(),
+        ...Map.groupBy(all, ({ meaning, state, isPodError }) => `${meaning} ${state} ${isPodError}`).values(),
       ].map((group) => {
         const { meaning = "refers", state = "idle", isPodError } = group[0] ?? {};
         const targets = group.map(({ to, pod }) => names.get(meaning === "request" && pod ? pod : to));

@@ -1,5 +1,4 @@
 /** Places a frame around the routes, and one around the tiers, of each namespace, in em. */
-import { groupBy } from "../../../../shared/data/group-by";
 import { bottom, rect, right, type Rect } from "../shared/kit/geometry";
 import { cardsOf, namespaceOf, type Card, type Drawing, type Link, type Tier } from "./drawing";
 
@@ -28,7 +27,7 @@ function framesIn(
   const all = items.flatMap(({ boxes }) => boxes);
   const x = Math.min(...all.map((box) => box.x)) - FRAME.padding;
   const w = Math.max(...all.map(right)) + FRAME.padding - x;
-  return [...groupBy(items, ({ namespace }) => namespace)].flatMap(([namespace, own]) => {
+  return [...Map.groupBy(items, ({ namespace }) => namespace)].flatMap(([namespace, own]) => {
     if (namespace === undefined) return [];
     const boxes = own.flatMap((item) => item.boxes);
     const y = Math.min(...boxes.map((box) => box.y)) - FRAME.header;

@@ -1,7 +1,6 @@
 /** Tells which pods respond with an error of their own. */
 import { applicationMessages } from "../../../i18n/application";
 import type { CallEdge } from "../../../../scene/application/types";
-import { groupBy } from "../../../../shared/data/group-by";
 import type { Note } from "./drawing";
 import type { Sources } from "./sources";
 
@@ -32,7 +31,7 @@ export function failingPodsOf({ state, results = [] }: CallEdge): string[] {
 export function podErrorNotes({ edges, pods, hidesReasons }: Sources, workload: string): Note[] {
   const own = new Set(pods.get(workload)?.map(({ uid }) => uid));
   const errors = edges.flatMap(podErrorsOf).filter(({ pod }) => own.has(pod));
-  const notes = [...groupBy(errors, ({ status }) => status)].map(([status, all]): Note => {
+  const notes = [...Map.groupBy(errors, ({ status }) => status)].map(([status, all]): Note => {
     const path = all[0]?.path;
     const count = new Set(all.flatMap((error) => (error.path === path ? error.pod : []))).size;
     return { text: applicationMessages().podErrors(count, status, path), state: "broken" };

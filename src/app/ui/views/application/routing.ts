@@ -1,5 +1,4 @@
 /** Routes each link between the boxes of a layout, in em. Lines run in lanes beside the cards. */
-import { groupBy } from "../../../../shared/data/group-by";
 import { bottom, centreX, centreY, line, right, type Point, type Rect } from "../shared/kit/geometry";
 import { LANE, type Structure } from "./columns";
 import { cardsOf, type Card, type Drawing, type Link } from "./drawing";
@@ -27,7 +26,7 @@ const isFailed = ({ state }: Link): boolean => state === "broken" || state === "
 /** Groups whose vertical parts overlap get different lanes, as long as there are any. */
 function throughLanes(detours: readonly Detour[], x: number, count: number): Line[] {
   const ends: number[] = [];
-  return [...groupBy(detours, ({ group }) => group).values()]
+  return [...Map.groupBy(detours, ({ group }) => group).values()]
     .map((all) => {
       const ys = all.flatMap(({ start, end }) => [start.at(-1)?.[1] ?? 0, end[0]?.[1] ?? 0]);
       return { all, top: Math.min(...ys), end: Math.max(...ys) };
@@ -55,7 +54,7 @@ class Router {
   constructor(drawing: Drawing, structure: Structure, layout: Layout) {
     [this.#layout, this.#structure] = [layout, structure];
     this.#cards = new Map(cardsOf(drawing).map((card) => [card.key, card]));
-    this.#linksTo = groupBy(drawing.links, ({ to }) => to);
+    this.#linksTo = Map.groupBy(drawing.links, ({ to }) => to);
   }
 
   roleOf(key: string): Card["role"] | undefined {
@@ -149,7 +148,7 @@ const layerOf = (link: Link): number =>
 function withoutRepeats(links: readonly Link[], { workloads }: Layout): Link[] {
   const isToSquare = ({ to, pod }: Link): boolean =>
     pod !== undefined && workloads.get(to)?.level === "square";
-  const merged = groupBy(
+  const merged = Map.groupBy(
     links.filter((link) => isToSquare(link) && link.meaning !== "former"),
     ({ from, to }) => `${from} ${to}`,
   );

@@ -4,7 +4,6 @@ import type { PodView } from "../../../../scene/model/pods";
 import type { Problem } from "../../../../scene/model/problems";
 import type { Scene } from "../../../../scene/model/scene";
 import { namespacesOf } from "../../../../shared/contracts/views";
-import { groupBy } from "../../../../shared/data/group-by";
 import { workloadIdOf } from "../shared/focus";
 
 export interface Input {
@@ -85,7 +84,7 @@ const withoutMissing = ({ nodes, edges }: ApplicationGraph): ApplicationNode[] =
     .map((node) => ({ ...node, policies: [], uses: node.uses?.filter(({ mark }) => mark) ?? [] }));
 
 const podsByWorkload = (scene: Scene): ReadonlyMap<string, readonly PodView[]> =>
-  groupBy(Object.values(scene.pods), ({ uid }) => workloadIdOf(scene, uid));
+  Map.groupBy(Object.values(scene.pods), ({ uid }) => workloadIdOf(scene, uid));
 
 /** @param gone nodes of a slide's step before that no longer exist */
 export function sourcesOf(
@@ -97,7 +96,7 @@ export function sourcesOf(
   const nodes = new Map(
     [...gone, ...(input.hidesReasons ? withoutMissing(graph) : graph.nodes)].map((node) => [node.id, node]),
   );
-  const broken = groupBy(withBrokenEnds(input, nodes), ({ link }) => link?.from ?? "");
+  const broken = Map.groupBy(withBrokenEnds(input, nodes), ({ link }) => link?.from ?? "");
   const { target = "", hasNoAddress, requestsPerSecond } = scene.traffic;
   const isEntryClosed = hasNoAddress === true && requestsPerSecond > 0;
   const edges = graph.edges.filter(({ from }) => from !== "users" || !isEntryClosed);

@@ -2,7 +2,6 @@
 import type { ApplicationNode, UsedObject } from "../../../../scene/application/types";
 import type { PodView } from "../../../../scene/model/pods";
 import type { Problem } from "../../../../scene/model/problems";
-import { groupBy } from "../../../../shared/data/group-by";
 import { compareText } from "../../../../shared/text/compare";
 import { byImportance, hasEnded } from "../shared/kit/pod-ranking";
 import { frontCard, perFolder, usedCard, workloadCard } from "./card-content";
@@ -29,7 +28,7 @@ function tierKeyOf(sources: Sources, node: ApplicationNode): string {
 /** Depth first, so that a tier is followed by the one that it calls. */
 function inRequestOrder(sources: Sources): ApplicationNode[] {
   const { nodes, edges, entry, broken } = sources;
-  const calls = groupBy(edges, ({ from }) => from);
+  const calls = Map.groupBy(edges, ({ from }) => from);
   const called = new Set(edges.flatMap(({ to }) => [to, ...(nodes.get(to)?.selects ?? [])]));
   const ordered = new Set<ApplicationNode>();
   const visit = (id: string | undefined): void => {
@@ -135,7 +134,7 @@ function contentOf(sources: Sources, node: ApplicationNode, share: number): Cont
   const problems = (sources.broken.get(node.id) ?? []).filter(
     (problem) => !sources.edges.some((edge) => edge.from === node.id && isAboutCall(problem, edge)),
   );
-  const references = groupBy(
+  const references = Map.groupBy(
     problems.filter((problem) => isAboutUse(sources, problem)),
     ({ link }) => link?.to ?? "",
   );
@@ -174,11 +173,11 @@ function contentOf(sources: Sources, node: ApplicationNode, share: number): Cont
 
 /** Moves each item up to the earlier ones with its key. */
 const together = <Item>(items: readonly Item[], keyOf: (item: Item) => string | undefined): Item[] =>
-  [...groupBy(items, keyOf).values()].flat();
+  [...Map.groupBy(items, keyOf).values()].flat();
 
 export function tiersOf(sources: Sources): Tiers {
   const ordered = inRequestOrder(sources);
-  const rows = groupBy(
+  const rows = Map.groupBy(
     ordered.filter(({ role }) => role !== "users" && role !== "route"),
     (node) => tierKeyOf(sources, node),
   );

@@ -1,7 +1,6 @@
 /** The user, as one more client of the API server: chooses the workload, and scales it. */
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { groupBy } from "../../../../shared/data/group-by";
 import { loopsMessages } from "../../../i18n/loops";
 import { text } from "../../../i18n/text";
 import { isScalable } from "../../core/actions/requests";
@@ -53,7 +52,7 @@ function WorkloadChoice({ workloadId, onChoose }: Pick<UserCardProps, "workloadI
       value={workloadId}
       onChange={({ target }) => onChoose(target.value)}
     >
-      {[...groupBy(ids, (id) => id.split("/", 2).join(" · "))].map(([label, group]) => (
+      {[...Map.groupBy(ids, (id) => id.split("/", 2).join(" · "))].map(([label, group]) => (
         <optgroup key={label} label={label}>
           {group.map((id) => (
             <option key={id} value={id}>

@@ -1,6 +1,5 @@
 /** Routes the edges between placed cards. The unit is 1/16 em. */
 import type { ObjectEdge } from "../../../../scene/objects/types";
-import { groupBy } from "../../../../shared/data/group-by";
 import { centreY, right, type Point } from "../shared/kit/geometry";
 import type { PlacedCard } from "./board";
 import { BRACKET } from "./columns";
@@ -36,8 +35,8 @@ function pointsOf(from: PlacedCard, to: PlacedCard, isOwner: boolean, isSlanted:
 /** The edges of a card share a vertical line. References slant where that line would merge with another card's. */
 export function withPoints<T extends PlacedEdge>(edges: readonly T[]): (T & { readonly points: Point[] })[] {
   const gapOf = ({ from, to }: T): string => `${from.place.x} ${Math.sign(to.place.x - from.place.x)}`;
-  return [...groupBy(edges, gapOf).values()].flatMap((inGap) => {
-    const fans = [...groupBy(inGap, ({ from }) => from.place.y).values()].map((all) => {
+  return [...Map.groupBy(edges, gapOf).values()].flatMap((inGap) => {
+    const fans = [...Map.groupBy(inGap, ({ from }) => from.place.y).values()].map((all) => {
       const levels = all.flatMap(({ from, to }) => [centreY(from.place), centreY(to.place)]);
       return { all, top: Math.min(...levels), end: Math.max(...levels) };
     });

@@ -3,7 +3,6 @@ import { use, useEffect, useLayoutEffect, useMemo, useRef, useState } from "reac
 import type { ReactNode } from "react";
 import type { CaptionView } from "../../../../scene/model/captions";
 import type { Card, ObjectNode, ObjectsView } from "../../../../scene/objects/types";
-import { groupBy } from "../../../../shared/data/group-by";
 import { objectsMessages } from "../../../i18n/objects";
 import { styleVars } from "../../core/components/style-vars";
 import { intoView } from "../../core/hooks/into-view";
@@ -48,7 +47,7 @@ const nameOf = (card: Card | undefined): string =>
 function itemsOf(drawing: StepDrawing, board: Board, captions: readonly CaptionView[]): CardItem[] {
   const cards = new Map(drawing.cards.map((card) => [card.id, card]));
   const { edges } = drawing;
-  const outOf = groupBy(edges, ({ from }) => from);
+  const outOf = Map.groupBy(edges, ({ from }) => from);
   return [...board.places].flatMap(([id, place]) => {
     const card = cards.get(id);
     if (card === undefined) return [];

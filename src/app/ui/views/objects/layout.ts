@@ -3,7 +3,6 @@
  * card keeps its previous position unless one above needs the space.
  */
 import type { Card, ObjectsView } from "../../../../scene/objects/types";
-import { groupBy } from "../../../../shared/data/group-by";
 import { GAP, heightOf, type Density } from "./card-height";
 import { LINE } from "./chip-rows";
 import { columnOf, columnsOf, type Column, type Columns, type Drawn } from "./columns";
@@ -35,7 +34,7 @@ type Children = ReadonlyMap<string | undefined, readonly Card[]>;
 function childrenOf(cards: readonly Card[]): Children {
   const tree = cards.filter(isInTree);
   const ids = new Set<string | undefined>(tree.map(({ id }) => id));
-  return groupBy(tree, ({ parent }) => (ids.has(parent) ? parent : undefined));
+  return Map.groupBy(tree, ({ parent }) => (ids.has(parent) ? parent : undefined));
 }
 
 function depthBelow(children: Children, id?: string): number {
@@ -127,7 +126,7 @@ class CardPlacer {
       { from, to },
       { from: to, to: from },
     ]);
-    const neighbours = groupBy(ends, ({ from }) => from);
+    const neighbours = Map.groupBy(ends, ({ from }) => from);
     const levels = ({ id }: Card): number[] =>
       (neighbours.get(id) ?? []).flatMap(({ to }) => this.#middleOf(to));
     const rank = ({ id, role }: Card): number =>

@@ -1,6 +1,5 @@
 /** Lays out the two sections below a namespace's workloads: permissions and limits. */
 import type { Card, ObjectEdge } from "../../../../scene/objects/types";
-import { groupBy } from "../../../../shared/data/group-by";
 import { GAP, heightOf } from "./card-height";
 import { MARGIN, spread } from "./columns";
 import { bottomOf, type Place } from "./layout";
@@ -39,7 +38,7 @@ export function permissionsLayout(
   );
   const { all: columns, gap } = spread(isStacked ? [STACKED_WIDTH] : widths, width);
   const byId = new Map(cards.map((card) => [card.id, card]));
-  const outOf = groupBy(edges, ({ from }) => from);
+  const outOf = Map.groupBy(edges, ({ from }) => from);
   const places = new Map<string, Place>();
   const placeRow = (row: readonly Card[]): void => {
     const top = bottomOf(places);

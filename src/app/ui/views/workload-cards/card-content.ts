@@ -1,6 +1,5 @@
 /** The text of a workload's card, as pure functions of the scene. */
 import type { InsidePlace } from "../../../../shared/contracts/components";
-import { groupBy } from "../../../../shared/data/group-by";
 import { baseName } from "../../../../shared/text/path";
 import type { Problem } from "../../../../scene/model/problems";
 import { text } from "../../../i18n/text";
@@ -15,7 +14,7 @@ export interface Note {
 /** For each workload that shares its name with another: its kind, its namespace or both, whichever differ. */
 export function qualifiersOf(ids: readonly string[]): ReadonlyMap<string, string> {
   const qualifiers = new Map<string, string>();
-  for (const namesakes of groupBy(ids, baseName).values()) {
+  for (const namesakes of Map.groupBy(ids, baseName).values()) {
     const parts = namesakes.map((id) => id.split("/"));
     const differing = [0, 1].filter((at) => new Set(parts.map((part) => part[at])).size > 1);
     for (const part of parts) qualifiers.set(part.join("/"), differing.map((at) => part[at]).join(" · "));

@@ -1,6 +1,5 @@
 /** The choices of the form that names a cause, and the answer that they make. */
 import { namesComponent, type Cause, type IncidentObject } from "../../../../../shared/contracts/incidents";
-import { groupBy } from "../../../../../shared/data/group-by";
 import { compareText } from "../../../../../shared/text/compare";
 import { childPath, type ManifestLine } from "./manifest-lines";
 
@@ -32,7 +31,7 @@ export function objectGroups(
   const ids = objects.map(({ id }) => id).toSorted(compareText);
   const rankOf = (namespace: string): number =>
     namespace.startsWith("kube-") ? 1 : namespace === "" ? 2 : 0;
-  return [...groupBy(ids, (id) => partsOfId(id).namespace)].toSorted(
+  return [...Map.groupBy(ids, (id) => partsOfId(id).namespace)].toSorted(
     ([a, ofA], [b, ofB]) => rankOf(a) - rankOf(b) || ofB.length - ofA.length,
   );
 }

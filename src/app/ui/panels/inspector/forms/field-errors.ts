@@ -1,5 +1,4 @@
 /** Assigns errors to a form's fields. */
-import { groupBy } from "../../../../../shared/data/group-by";
 import { formMessages } from "../../../../i18n/forms";
 import type { Draft } from "./drafts";
 import type { FormField, Values } from "./fields";
@@ -34,7 +33,10 @@ export function errorsByField({ result, values }: Draft, fields: readonly FormFi
   const isNamespaceMissing = reason === "NotFound" && details?.kind === "namespaces";
   const subject = reason === "AlreadyExists" ? "name" : isNamespaceMissing ? "namespace" : undefined;
   if (subject && fields.some(({ id }) => id === subject)) return new Map([[subject, message]]);
-  const causes = groupBy(details?.causes ?? [], ({ field = "" }) => fieldAt(field, fields, values)?.id ?? "");
+  const causes = Map.groupBy(
+    details?.causes ?? [],
+    ({ field = "" }) => fieldAt(field, fields, values)?.id ?? "",
+  );
   if ([...causes.keys()].every((id) => id === "")) return new Map([["", result.text]]);
   return new Map(
     [...causes].map(([id, own]) => [

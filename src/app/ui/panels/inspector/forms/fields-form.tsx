@@ -1,7 +1,6 @@
 /** Renders an object's form fields, and shows each error beside its field. */
 import { useEffect, type ReactNode } from "react";
 import { formMessages } from "../../../../i18n/forms";
-import { groupBy } from "../../../../../shared/data/group-by";
 import { setEditsRequests } from "../../../core/settings/ui-store";
 import { ApplyForm, type ApplyFormProps } from "./apply-form";
 import { enterValue } from "./drafts";
@@ -62,7 +61,7 @@ export function FieldsForm({
       error={errors.get("")}
     >
       {children}
-      {[...groupBy(fields, ({ group }) => group)].map(([group, members]) =>
+      {[...Map.groupBy(fields, ({ group }) => group)].map(([group, members]) =>
         group === undefined ? (
           members.map(row)
         ) : (

@@ -1,4 +1,3 @@
-import { groupBy } from "../../../../../shared/data/group-by";
 import { plainPath } from "../../../../../shared/text/image-references";
 import { baseName } from "../../../../../shared/text/path";
 import type { DeckAsset } from "../../../core/navigation/layers";
@@ -26,12 +25,12 @@ export function matchFiles(
   const matches = new Map<string, DeckAsset>();
   for (const keyOf of RULES) {
     const taken = new Set(matches.values());
-    const files = groupBy(
+    const files = Map.groupBy(
       assets.filter((asset) => !taken.has(asset)),
       ({ path }) => keyOf(plainPath(path)),
     );
     const unmatched = [...new Set(names)].filter((name) => !matches.has(name));
-    for (const [key, group] of groupBy(unmatched, keyOf)) {
+    for (const [key, group] of Map.groupBy(unmatched, keyOf)) {
       const [file, other] = files.get(key) ?? [];
       const isOneName = new Set(group.map((name) => name.toLowerCase())).size === 1;
       if (file && !other && isOneName) for (const name of group) matches.set(name, file);

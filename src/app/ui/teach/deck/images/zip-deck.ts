@@ -1,6 +1,5 @@
 /** Writes a deck with its images as a zip file. */
 import { Zip, ZipPassThrough } from "fflate";
-import { groupBy } from "../../../../../shared/data/group-by";
 import type { DeckContent } from "../attachments";
 import { bytesOfAddress } from "./data-address";
 import { fileOf, usedImages } from "./deck-images";
@@ -20,7 +19,7 @@ export async function zipDeck(fileName: string, deck: Pick<DeckContent, "text" |
   };
   add(fileName, new TextEncoder().encode(deck.text));
   // Many file systems ignore capitals, so one file serves all spellings of its name.
-  const files = groupBy(usedImages(deck), ({ name, image }) => `${image.id} ${name.toLowerCase()}`);
+  const files = Map.groupBy(usedImages(deck), ({ name, image }) => `${image.id} ${name.toLowerCase()}`);
   for (const [first] of files.values())
     if (first && first.data === undefined) add(first.name, await bytesOfAddress(fileOf(first.image)));
   zip.end();

@@ -2,7 +2,6 @@
 import { clsx } from "clsx";
 import { useCallback, useMemo, useRef, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
-import { groupBy } from "../../../../../shared/data/group-by";
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import { RESOURCES } from "../../../../i18n/placement";
 import { text } from "../../../../i18n/text";
@@ -90,7 +89,7 @@ interface NodesProps {
 }
 
 function Nodes({ hosts, pods, storage }: NodesProps): ReactNode {
-  const podsOf = groupBy(pods, ({ node }) => node);
+  const podsOf = Map.groupBy(pods, ({ node }) => node);
   const waiting = podsOf.get("") ?? [];
   const verdicts = useVerdicts(waiting);
   const showsAll = useCapacitySetting(({ isOn }) => isOn);

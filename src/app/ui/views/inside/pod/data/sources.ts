@@ -1,6 +1,5 @@
 /** Groups a container's settings by the ConfigMap or Secret that they come from. */
 import type { Setting } from "../../../../../../scene/pod/types";
-import { groupBy } from "../../../../../../shared/data/group-by";
 import type { DrawnVolume } from "../drawn-volumes";
 import { outdatedReason, volumeKindOf } from "../labels";
 
@@ -39,7 +38,7 @@ export function sourcesOf(settings: readonly Setting[], volumes: readonly DrawnV
     isMissing,
   }));
   const missing = new Set(named.filter(({ isMissing }) => isMissing).map(sourceIdOf));
-  const used = groupBy(settings, sourceIdOf);
+  const used = Map.groupBy(settings, sourceIdOf);
   return Array.from(
     new Map([...settings, ...named].map((one) => [sourceIdOf(one), one.source])),
     ([id, { kind, name }]) => {

@@ -1,6 +1,5 @@
 /** Decides which disks, folders and lines are drawn, and what the step has changed about them. */
 import type { StorageMount, StorageView } from "../../../../../../scene/disks/types";
-import { groupBy } from "../../../../../../shared/data/group-by";
 import { namespacedKey, type NamespacedName } from "../../../../../../shared/kubernetes/namespaced-name";
 
 /** An `unreachable` disk is in another zone than the node. The last two are lines that the step has removed. */
@@ -127,7 +126,7 @@ export function listedStorage(
   };
   // Of equal ones, each node gets its turn.
   const turns = new Map(
-    [...groupBy(all, ({ view }) => view.firstNode).values()].flatMap((group) =>
+    [...Map.groupBy(all, ({ view }) => view.firstNode).values()].flatMap((group) =>
       group.map((one, at) => [one, at] as const),
     ),
   );

@@ -3,7 +3,6 @@ import { FileText, Folder, HardDrive } from "lucide-react";
 import { Fragment, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { StorageMount, StorageView } from "../../../../../../scene/disks/types";
-import { groupBy } from "../../../../../../shared/data/group-by";
 import { displayName, namespacedKey } from "../../../../../../shared/kubernetes/namespaced-name";
 import { objectsMessages } from "../../../../../i18n/objects";
 import { text } from "../../../../../i18n/text";
@@ -74,7 +73,7 @@ function Labels({ storage, wordingOf }: PartProps & { readonly wordingOf: Wordin
   const ordered = lines.toSorted((a, b) => nodes.indexOf(a.node) - nodes.indexOf(b.node));
   return (
     <div className="storage-labels" aria-hidden>
-      {[...groupBy(ordered, ({ kind }) => kind)].map(([kind, group]) => {
+      {[...Map.groupBy(ordered, ({ kind }) => kind)].map(([kind, group]) => {
         const isStranded = group.every((line) => wordingOf(line) === "stranded");
         const label =
           kind === "mounted"

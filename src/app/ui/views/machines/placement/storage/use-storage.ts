@@ -2,7 +2,6 @@
 import { useMemo } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { deepEqual } from "../../../../../../shared/data/deep-equal";
-import { groupBy } from "../../../../../../shared/data/group-by";
 import type { DisksView, VolumeView } from "../../../../../worker/protocol/protocol";
 import { sceneOf, useCluster } from "../../../../core/scene/cluster-store";
 import { useQuery, type Query } from "../../../../core/scene/use-query";
@@ -78,7 +77,7 @@ export function useStorage(nodes: readonly string[]): Storage | undefined {
       const listed = listedStorage(all, max, pointed);
       return { listed, more: countExisting(all) - countExisting(listed) };
     };
-    const byNode = groupBy(drawn, ({ view }) => (view.type === "folder" ? view.firstNode : ""));
+    const byNode = Map.groupBy(drawn, ({ view }) => (view.type === "folder" ? view.firstNode : ""));
     const disks = list(byNode.get("") ?? [], Math.max(MAX_DISKS, nodes.length));
     const folders = new Map(nodes.map((node) => [node, list(byNode.get(node) ?? [], MAX_FOLDERS)]));
     return { disks, folders, unbound, all: [disks, ...folders.values()].flatMap(({ listed }) => listed) };
