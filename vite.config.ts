@@ -98,6 +98,8 @@ export default defineConfig({
     target: "es2022",
     modulePreload: { resolveDependencies },
     rolldownOptions: {
+      // Users see this output. Timings vary with the load, and React DOM is imported dynamically to delay its evaluation.
+      checks: { bundlerTimings: false, ineffectiveDynamicImport: false },
       input: { index: "index.html", "service-worker": "src/app/ui/pages/startup/service-worker.ts" },
       // Only used under Node. Vite's stub for these imports would split the bundler's runtime off the first load.
       external: (id, importer) => id.startsWith("node:") && /[\\/]pptxgenjs[\\/]/.test(importer ?? ""),
