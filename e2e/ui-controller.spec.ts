@@ -78,7 +78,10 @@ export async function reconcile({ name }, k8s) {
   expect(await faults(page, ".controller-pane")).toEqual([]);
 
   const link = await page.evaluate(() => window.kubarium.link());
-  await page.evaluate(() => localStorage.removeItem("kubarium.controller.site"));
+  await page.evaluate(() => {
+    localStorage.removeItem("kubarium.controller.site");
+    indexedDB.deleteDatabase("kubarium-controllers");
+  });
   await page.goto("about:blank");
   await page.goto(link);
   const question = page.getByRole("dialog", { name: "Run this controller's code?" });

@@ -6,6 +6,7 @@ import { unlessThrown } from "../../../../shared/unless-thrown";
 import { EXERCISE_CHOICES, type ExerciseChoice } from "../../core/navigation/layers";
 import { requestPersistence } from "../../core/settings/persistent-storage";
 import { hasLaterFormat } from "../../core/settings/storage-fault";
+import { readStored, removeStored, writeStored } from "./drafts-database";
 
 /** The code of an exercise, or the sample manifests of "own". */
 export type DraftId = ExerciseChoice | "samples";
@@ -49,8 +50,19 @@ export function saveDraft(id: DraftId, text: string, backups: readonly string[] 
   );
   if (storage === "localStorage") unlessThrown(() => sessionStorage.removeItem(keyOf(id)));
   useDrafts.setState({ [id]: { text, backups, storage: storage ?? "memory" } });
+  void writeStored(id, [text, ...backups]);
   void requestPersistence();
 }
+
+/** Restores a draft that only its copy has, and copies one that an earlier version has stored. */
+async function syncWithDatabase(id: DraftId): Promise<void> {
+  const [text, ...backups] = await readStored(id);
+  const draft = readDraft(id);
+  if (draft) await writeStored(id, [draft.text, ...draft.backups]);
+  else if (text !== undefined) saveDraft(id, text, backups);
+}
+
+export const draftsRestored: Promise<unknown> = Promise.all(DRAFT_IDS.map(syncWithDatabase));
 
 /** Replaces a draft and keeps its text as a backup, unless that is one of the `builtIn` texts. */
 export function replaceDraft(id: DraftId, text: string, builtIn: readonly (string | undefined)[]): void {
@@ -62,12 +74,14 @@ export function replaceDraft(id: DraftId, text: string, builtIn: readonly (strin
   );
 }
 
-export function removeDraft(id: DraftId): void {
+export async function removeDraft(id: DraftId): Promise<void> {
+  await draftsRestored;
   for (const name of ["localStorage", "sessionStorage"] as const)
     unlessThrown(
       () => hasLaterFormat(globalThis[name].getItem(keyOf(id))) || globalThis[name].removeItem(keyOf(id)),
     );
   useDrafts.setState({ [id]: undefined });
+  await removeStored(id);
 }
 
 /** Also has the changes of other tabs while the editor is closed. */

@@ -1,6 +1,7 @@
 import { CompletionContext } from "@codemirror/autocomplete";
 import { ensureSyntaxTree } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
+import { IDBFactory } from "fake-indexeddb";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { solutionCode, starterCode } from "../../../../engine/controller-tests/exercise-code";
 import { EXERCISE_IDS, EXERCISES } from "../../../../engine/controller-tests/exercises";
@@ -76,6 +77,28 @@ describe("drafts", () => {
       const storage = text.length > 1 ? "sessionStorage" : "localStorage";
       expect((await reload()).useDrafts.getState().site).toMatchObject({ text, storage });
     }
+  });
+
+  it("restores a draft after local storage was cleared, unless the draft was removed", async () => {
+    vi.stubGlobal("indexedDB", new IDBFactory());
+    const clearAndReload = async () => {
+      stubStorage("localStorage", 100);
+      const page = await reload();
+      await page.draftsRestored;
+      return page;
+    };
+    stubStorage("localStorage", 100);
+    localStorage.setItem("kubarium.controller.own", JSON.stringify(["of an earlier version"]));
+    const first = await reload();
+    await first.draftsRestored;
+    first.saveDraft("site", "mine", ["older"]);
+    const second = await clearAndReload();
+    expect(second.useDrafts.getState()).toMatchObject({
+      site: { text: "mine", backups: ["older"] },
+      own: { text: "of an earlier version" },
+    });
+    await second.removeDraft("site");
+    expect((await clearAndReload()).readDraft("site")).toBeUndefined();
   });
 
   it("backs up each replaced draft, even without storage", async () => {

@@ -20,7 +20,7 @@ export async function deleteCourse(): Promise<void> {
     for (const draft of useEditorDrafts.getState().drafts)
       if (draft.subject.startsWith(`${folderPath(name)}/`)) removeEditorDraft(draft);
   }
-  for (const id of EXERCISE_CHOICES) if (id !== "own") removeDraft(id);
+  for (const id of EXERCISE_CHOICES) if (id !== "own") await removeDraft(id);
   clearPassed();
   clearProgress();
   await deleteLabSessions();

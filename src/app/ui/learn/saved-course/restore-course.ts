@@ -19,7 +19,7 @@ import { markPassed } from "../../core/navigation/controller";
 import { entryOf, isValidEntry } from "../../core/progress/entries";
 import { currentEntries, saveProgress } from "../../core/progress/progress-store";
 import { restoredEntries } from "../../core/progress/restore-entries";
-import { DRAFT_IDS, readDraft, saveDraft, type DraftId } from "../controller-editor/drafts";
+import { DRAFT_IDS, draftsRestored, readDraft, saveDraft, type DraftId } from "../controller-editor/drafts";
 
 export interface FolderReport {
   /** With the id that it has in this browser. */
@@ -88,7 +88,7 @@ export async function restoreCourse(
   lessons: readonly ResultLesson[],
 ): Promise<RestoredCourse> {
   const sources = await Promise.all(course.sources.map(restoreSource));
-  await loadFolders();
+  await Promise.all([loadFolders(), draftsRestored]);
   const records = lessons.map((lesson) => entryOf("lesson", mergeLesson({ steps: [] }, lesson), lesson.id));
   saveProgress(...restoredEntries(currentEntries(), [...records, ...course.progress]));
   const folders = [...withLocalIds(course.folders), ...sources.flatMap((one) => one ?? [])];

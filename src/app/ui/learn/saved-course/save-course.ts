@@ -17,7 +17,7 @@ import { isOwnKey } from "../../core/labs/own-files";
 import { useController } from "../../core/navigation/controller";
 import { kindOf } from "../../core/progress/entries";
 import { currentEntries, useProgress } from "../../core/progress/progress-store";
-import { DRAFT_IDS, readDraft } from "../controller-editor/drafts";
+import { DRAFT_IDS, draftsRestored, readDraft } from "../controller-editor/drafts";
 import { ensureStudentId } from "../lessons/progress";
 
 /** The kinds of entries that have a member of their own in a result. */
@@ -51,7 +51,7 @@ const savedControllers = (): readonly SavedController[] =>
 
 /** @returns the file's name */
 export async function saveCourse(): Promise<string> {
-  const [id] = await Promise.all([ensureStudentId(), loadFolders()]);
+  const [id] = await Promise.all([ensureStudentId(), loadFolders(), draftsRestored]);
   const { folders } = useFolders.getState();
   const labFolders = folders.flatMap((folder) => {
     const key = labKeyOfFolder(folder.id);
