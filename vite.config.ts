@@ -96,6 +96,8 @@ export default defineConfig({
   },
   build: {
     target: "es2022",
+    // `.ci/size.mjs` has the budgets.
+    chunkSizeWarningLimit: Infinity,
     modulePreload: { resolveDependencies },
     rolldownOptions: {
       // Users see this output. Timings vary with the load, and React DOM is imported dynamically to delay its evaluation.

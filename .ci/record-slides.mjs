@@ -36,8 +36,12 @@ const cached = (key) => path.join(CACHE, `${key}.txt`);
 
 /** @returns {Promise<any>} the exports of `ENTRY` */
 function loadProgram() {
-  // The page's modules ask for these as they load.
-  Object.assign(globalThis, { matchMedia: () => ({ matches: false }), requestAnimationFrame: () => 0 });
+  // The page's modules ask for these as they load. Node's own `localStorage` would print a warning.
+  Object.assign(globalThis, {
+    matchMedia: () => ({ matches: false }),
+    requestAnimationFrame: () => 0,
+    localStorage: undefined,
+  });
   return import(pathToFileURL(path.join(PROGRAM, "main.mjs")).href);
 }
 
