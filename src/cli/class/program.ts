@@ -13,7 +13,7 @@ import { natsProblem } from "../server/class/nats-check";
 import { localNetworks, chooseListenHost } from "../server/class/network";
 import { classUsage, parseClassOptions, type ClassOptions } from "./options";
 import { secret } from "../server/guard";
-import { localSeed, roomSeed } from "../server/class/student-key";
+import { localSeed, natsSeed } from "../server/class/student-key";
 import { serveClass } from "../server/class/serve";
 
 export async function classProgram(args: readonly string[], command: string, caller: Caller): Promise<void> {
@@ -72,7 +72,7 @@ export async function classProgram(args: readonly string[], command: string, cal
 }
 
 function seedOf({ nats, renewsKey }: ClassOptions): string {
-  if (nats?.isNamed) return roomSeed(nats.room, nats.teacher.password);
+  if (nats?.isNamed) return natsSeed(nats.room, nats.teacher.password);
   const folder = process.env["XDG_STATE_HOME"] || path.join(homedir(), ".local", "state");
   const file = path.join(folder, "kubarium", "class-seed");
   try {

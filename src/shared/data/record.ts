@@ -28,3 +28,9 @@ export function textIn(record: unknown, name: string): string {
 /** Returns the value at a dotted path such as `spec.image`. */
 export const at = (value: unknown, path: string): unknown =>
   path.split(".").reduce<unknown>((from, key) => (isRecord(from) ? own(from, key) : undefined), value);
+
+/** All strings in a value, recursively. */
+export function stringsIn(value: unknown): readonly string[] {
+  if (typeof value === "string") return [value];
+  return Array.isArray(value) || isRecord(value) ? Object.values(value).flatMap(stringsIn) : [];
+}

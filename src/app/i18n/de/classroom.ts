@@ -32,8 +32,8 @@ export const classroom: ClassroomMessages = {
   secrets: {
     title: "Deine geheimen Werte mit der Klasse teilen?",
     question:
-      "Dieser Cluster oder diese Folie enthält ein eigenes Secret, Passwort oder Token. Wenn du es teilst, kann jedes " +
-      "Gerät der Klasse es lesen, ebenso alle weiteren, die du in dieser Stunde verwendest.",
+      "Dieser Cluster oder diese Folie enthält ein eigenes Secret, Passwort oder Token. Wenn du es teilst, kann " +
+      "jedes Gerät der Klasse es lesen, ebenso alle weiteren, die du in dieser Stunde verwendest.",
     ifRefused:
       "Andernfalls wird die Klasse gebeten, nach vorn zu schauen. Ihre Geräte folgen wieder, wenn du die Aktion " +
       "rückgängig machst oder eine Folie oder einen Cluster ohne solche Werte öffnest.",

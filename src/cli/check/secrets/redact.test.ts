@@ -1,12 +1,13 @@
 import { expect, it } from "vitest";
 import { at } from "../../../shared/data/record";
+import { stringsIn } from "../../../shared/data/record";
 import { encodeBase64 } from "../../../shared/encoding/base64";
 import { isSignedBy, readCertificate } from "../../../shared/pki/read-certificate";
 import { readKey } from "../../../shared/pki/read-key";
 import { decodedData } from "../../../shared/secrets/in-object";
 import { createTlsIdentity } from "../../server/tls";
 import { objectsIn } from "../input/manifests";
-import { redactManifests, stringsIn } from "./redact";
+import { redactManifests } from "./redact";
 
 function after(...objects: readonly object[]): readonly unknown[] {
   const manifests = objects.map((one) => ({ place: "a.yaml", text: JSON.stringify(one) }));

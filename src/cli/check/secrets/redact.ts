@@ -1,6 +1,6 @@
 /** Replaces the secrets in manifests with placeholders. */
 import { readJson } from "../../../shared/data/read-json";
-import { isRecord, textIn } from "../../../shared/data/record";
+import { isRecord, stringsIn, textIn } from "../../../shared/data/record";
 import { LAST_APPLIED } from "../../../kubernetes/api/fields/last-applied";
 import { decodeBase64, encodeBase64 } from "../../../shared/encoding/base64";
 import { decodedData, DOCKER_CONFIG, replaceSecrets } from "../../../shared/secrets/in-object";
@@ -29,12 +29,6 @@ const KEYWORD_FIELD = new RegExp(
 const USERS_KEYS = /^(?:data|stringData|annotations|labels|matchLabels|selector)$/;
 const WAITS_FOR_VARIABLE = /\b(?:sleep|timeout) +["']?\$/;
 const BASE64 = /[A-Za-z\d+/]{6,}={0,2}/g;
-
-/** All strings in a value, recursively. */
-export function stringsIn(value: unknown): readonly string[] {
-  if (typeof value === "string") return [value];
-  return Array.isArray(value) || isRecord(value) ? Object.values(value).flatMap(stringsIn) : [];
-}
 
 /** The ports that containers and Services declare. */
 function portsIn(value: unknown): readonly string[] {

@@ -4,7 +4,7 @@ import path from "node:path";
 import process from "node:process";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { GuessLimiter } from "./limits";
-import { localSeed, roomSeed, studentKeyOf } from "./student-key";
+import { localSeed, natsSeed, studentKeyOf } from "./student-key";
 
 it("keeps the seed in a private file until it is renewed", () => {
   const folder = mkdtempSync(path.join(tmpdir(), "kubarium-seed-"));
@@ -17,7 +17,7 @@ it("keeps the seed in a private file until it is renewed", () => {
 });
 
 it("derives a room's key from its name and the teacher's password", () => {
-  const keyOf = (room: string, password: string): unknown => studentKeyOf(roomSeed(room, password), room);
+  const keyOf = (room: string, password: string): unknown => studentKeyOf(natsSeed(room, password), room);
   const key = keyOf("hall", "chalk");
   expect(key).toEqual({
     key: expect.stringMatching(/^[\w-]{16}$/),

@@ -25,7 +25,7 @@ export function studentKeyOf(seed: string, name: string): StudentKey {
 }
 
 /** The same on each server of a room. The slow hash keeps students from guessing the password from their key. */
-export const roomSeed = (room: string, teacherPassword: string): string =>
+export const natsSeed = (room: string, teacherPassword: string): string =>
   scryptSync(teacherPassword, `kubarium ${room}`, 32).toString("base64url");
 
 function storedSeed(file: string): string {

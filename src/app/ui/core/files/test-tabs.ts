@@ -100,7 +100,10 @@ export async function openTab(search = ""): Promise<Tab> {
   let isClosed = false;
   vi.resetModules();
   vi.doMock("./folder-database", () => fakeDatabase(() => isClosed));
-  vi.doMock("../navigation/navigation", () => ({ useNavigation: { subscribe: vi.fn() } }));
+  vi.doMock("../navigation/navigation", () => ({
+    onLayerClosed: vi.fn(),
+    useNavigation: { subscribe: vi.fn() },
+  }));
   vi.stubGlobal("location", { search });
   vi.stubGlobal("addEventListener", events.addEventListener.bind(events));
   const store = await import("./folder-store");

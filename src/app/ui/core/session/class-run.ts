@@ -98,4 +98,4 @@ export const restartTimer = (): void => updateDeck(get().deck, { began: Date.now
 export const elapsedInClass = (): number => Date.now() - (get().decks[get().deck]?.began ?? Date.now());
 
 export const shareSecrets = (sharesSecrets: boolean): void => set({ sharesSecrets });
-export const askAboutSecrets = (): void => set({ sharesSecrets: null });
+export const clearSecretsDecision = (): void => set({ sharesSecrets: null });

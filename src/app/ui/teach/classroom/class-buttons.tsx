@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { Button } from "../../core/components/button";
 import { styled } from "../../core/components/styled";
 import { useBoard } from "../../core/session/board";
-import { askAboutSecrets, useClassRun } from "../../core/session/class-run";
+import { clearSecretsDecision, useClassRun } from "../../core/session/class-run";
 import { useClasses } from "../../core/session/classes";
 import { useCluster } from "../../core/scene/cluster-store";
 import { useUi } from "../../core/settings/ui-store";
@@ -53,7 +53,7 @@ function WithheldNote(): ReactNode {
   return (
     <Note role="status" title={withheldHint}>
       <small>{withheld}</small>
-      <Button onClick={askAboutSecrets}>{share}</Button>
+      <Button onClick={clearSecretsDecision}>{share}</Button>
     </Note>
   );
 }

@@ -1,5 +1,5 @@
 /** Finds the secret values in what a class would receive, and tells the user's own from the built-in ones. */
-import { isRecord } from "../../../../shared/data/record";
+import { stringsIn } from "../../../../shared/data/record";
 import { encodeBase64 } from "../../../../shared/encoding/base64";
 import { secretsInCommandLine } from "../../../../shared/secrets/in-command-line";
 import { secretsInObject, secretsInRequest } from "../../../../shared/secrets/in-object";
@@ -23,11 +23,6 @@ const PREPARES_SECRET =
 const PROMPTS = /\b(?:login|passwd|htpasswd|create secret)\b|\bread +-\w*s/;
 /** The rule reads these files line by line. Any other may be one bare value, as `password.txt` is. */
 const STRUCTURED_FILE = /\.(?:ya?ml|json|tpl|md)$/;
-
-function stringsIn(value: unknown): readonly string[] {
-  if (typeof value === "string") return [value];
-  return Array.isArray(value) || isRecord(value) ? Object.values(value).flatMap(stringsIn) : [];
-}
 
 const asSecrets = (values: readonly string[]): readonly Secret[] =>
   values.filter((value) => !value.includes(HIDDEN)).map((value) => ({ value }));

@@ -22,7 +22,10 @@ const ClassCode = ({ code }: Pick<HomeworkLink, "code">): ReactNode =>
     <>
       {" · "}
       <span className="whitespace-nowrap">
-        {slideMessages().homework.code} <b className="mono font-semibold text-ink">{code}</b>
+        {slideMessages().homework.code}{" "}
+        <b className="mono font-semibold text-ink" translate="no">
+          {code}
+        </b>
       </span>
     </>
   );
