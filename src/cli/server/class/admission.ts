@@ -20,7 +20,7 @@ export class Admission {
     this.#isProxied = isProxied;
   }
 
-  /** A key's role on the class port, where the teacher's is not valid. Keys are too long to guess, and have no limit. */
+  /** A key's role on the class port, where the teacher's is not valid. Keys are too long to guess, so have no limit. */
   roleOfKey(key: string): Role | undefined {
     return (["student", "console"] as const).find((role) => constantTimeEqual(key, this.keys[role]));
   }

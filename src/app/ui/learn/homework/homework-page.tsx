@@ -74,7 +74,10 @@ function useAssignment(): {
   const list = link?.ids.length === 0 ? "" : stored;
   const assigned = list.split(",").filter(Boolean);
   const hasReadCatalogs = ownCatalogs.useStored() !== undefined;
-  const available = assigned.filter(isAvailable).join(",");
+  const available = list
+    .split(",")
+    .filter((item) => item !== "" && isAvailable(item))
+    .join(",");
   const items = useMemo(() => available.split(",").filter(Boolean), [available]);
   const missing = assigned.filter((item) => !items.includes(item) && (hasReadCatalogs || !incidentsOf(item)));
   const unknown = link?.unknown ?? [];

@@ -37,10 +37,12 @@ type MapInput = typeof maps extends fc.Arbitrary<infer Input> ? Input : never;
 const geometryOf = ({ w, h, masters, variant, slots, ...rest }: MapInput): StageGeometry =>
   testStageGeometry({ area: { w, h }, masters: machines("master", masters), ...variant, ...rest }, { slots });
 
-/** Fails with the smallest input that has any problem. */
-const expectNoProblems = (problemsOf: (layout: StageGeometry, input: MapInput) => readonly string[]) =>
+/** Rejects with the smallest input that has any problem. */
+const checkProblems = (problemsOf: (layout: StageGeometry, input: MapInput) => readonly string[]) =>
   fc.assert(
-    fc.property(maps, (input) => void expect(problemsOf(geometryOf(input), input)).toEqual([])),
+    fc.property(maps, (input) => {
+      expect(problemsOf(geometryOf(input), input)).toEqual([]);
+    }),
     { numRuns: 150 },
   );
 
@@ -90,70 +92,87 @@ function stepsOf(layout: StageGeometry, { masters, workers, pick }: MapInput) {
 }
 
 it("draws no line across a component, a pod or a label", () =>
-  expectNoProblems((layout, { slots }) => {
-    const endpoints = [...layout.plans].flatMap(([node, { runtime }]) =>
-      runtime || layout.workers.includes(node)
-        ? Array.from({ length: slots }, (_, slot) => ({ uid: `${node} ${slot}`, node, slot }))
-        : [],
-    );
-    const wires = [
-      ...controlWires(layout),
-      ...layout.masters.flatMap((id) => cloudWire(layout, id) ?? []),
-      ...serviceWires(layout, () => endpoints),
-    ];
-    return crossings(layout, [...cardLines(layout), ...wires.map(({ id, points }): Line => [id, points])]);
-  }));
+  expect(
+    checkProblems((layout, { slots }) => {
+      const endpoints = [...layout.plans].flatMap(([node, { runtime }]) =>
+        runtime || layout.workers.includes(node)
+          ? Array.from({ length: slots }, (_, slot) => ({ uid: `${node} ${slot}`, node, slot }))
+          : [],
+      );
+      const wires = [
+        ...controlWires(layout),
+        ...layout.masters.flatMap((id) => cloudWire(layout, id) ?? []),
+        ...serviceWires(layout, () => endpoints),
+      ];
+      return crossings(layout, [...cardLines(layout), ...wires.map(({ id, points }): Line => [id, points])]);
+    }),
+  ).resolves.toBeUndefined());
 
 it("draws no stub between two components", () =>
-  expectNoProblems((layout) =>
-    cardLines(layout, [apiLink]).flatMap(([name, points]) =>
-      lengthOf(points) < MIN_LINE_LENGTH ? name : [],
+  expect(
+    checkProblems((layout) =>
+      cardLines(layout, [apiLink]).flatMap(([name, points]) =>
+        lengthOf(points) < MIN_LINE_LENGTH ? name : [],
+      ),
     ),
-  ));
+  ).resolves.toBeUndefined());
 
 it("draws no arrow across a box, and no number on a label or another number", () =>
-  expectNoProblems((layout, input) => {
-    const { steps, chain } = stepsOf(layout, input);
-    return [...steps, chain].flatMap(({ paths, watches = [], hops }, at) => {
-      const arrows = [...paths, ...watches].map((points): Line => [`an arrow of step ${at}`, points]);
-      const covered = hops.flatMap((hop) =>
-        [
-          ...labelsOf(layout),
-          ...hops.flatMap((other) =>
-            other === hop ? [] : [["a number", discRect(other, discRadius(layout))] as const],
+  expect(
+    checkProblems((layout, input) => {
+      const { steps, chain } = stepsOf(layout, input);
+      return [...steps, chain].flatMap(({ paths, watches = [], hops }, at) => {
+        const arrows = [...paths, ...watches].map((points): Line => [`an arrow of step ${at}`, points]);
+        const covered = hops.flatMap((hop) =>
+          [
+            ...labelsOf(layout),
+            ...hops.flatMap((other) =>
+              other === hop ? [] : [["a number", discRect(other, discRadius(layout))] as const],
+            ),
+          ].flatMap(([label, box]) =>
+            overlap(discRect(hop, discRadius(layout)), box)
+              ? `number ${hop.number} of step ${at} covers ${label}`
+              : [],
           ),
-        ].flatMap(([label, box]) =>
-          overlap(discRect(hop, discRadius(layout)), box)
-            ? `number ${hop.number} of step ${at} covers ${label}`
-            : [],
-        ),
-      );
-      return [...crossings(layout, arrows), ...covered];
-    });
-  }));
+        );
+        return [...crossings(layout, arrows), ...covered];
+      });
+    }),
+  ).resolves.toBeUndefined());
 
 it("draws each arrow at least 20 px long on cards with full names", () =>
-  expectNoProblems((layout, input) => {
-    if (["small", "signs"].includes(layout.plans.get(layout.masters[0]!)!.form)) return [];
-    const arrows = stepsOf(layout, input).steps.flatMap(({ paths, watches = [] }) => [...paths, ...watches]);
-    return arrows.flatMap((points) => (lengthOf(points) < 20 ? points.join(" ") : []));
-  }));
+  expect(
+    checkProblems((layout, input) => {
+      if (["small", "signs"].includes(layout.plans.get(layout.masters[0]!)!.form)) return [];
+      const arrows = stepsOf(layout, input).steps.flatMap(({ paths, watches = [] }) => [
+        ...paths,
+        ...watches,
+      ]);
+      return arrows.flatMap((points) => (lengthOf(points) < 20 ? points.join(" ") : []));
+    }),
+  ).resolves.toBeUndefined());
 
 it("lets no two boxes overlap", () =>
-  expectNoProblems((layout) => {
-    const labels = [...labelsOf(layout)];
-    return labels.flatMap(([name, box], at) =>
-      labels.slice(at + 1).flatMap(([other, beside]) => (overlap(box, beside) ? `${name} on ${other}` : [])),
-    );
-  }));
+  expect(
+    checkProblems((layout) => {
+      const labels = [...labelsOf(layout)];
+      return labels.flatMap(([name, box], at) =>
+        labels
+          .slice(at + 1)
+          .flatMap(([other, beside]) => (overlap(box, beside) ? `${name} on ${other}` : [])),
+      );
+    }),
+  ).resolves.toBeUndefined());
 
 it("moves no machine and no control plane component while pods and extras come and go", () =>
-  expectNoProblems((layout, input) => {
-    const other = geometryOf({ ...input, slots: input.slots + 5 });
-    const plans = new Map(
-      [...other.plans].map(([id, plan]) => [id, withExtras(plan, ["capacity", "chips", "rules"])]),
-    );
-    const places = (one: StageGeometry): string =>
-      JSON.stringify([[...one.hosts], one.masters.map((id) => processRect(one, id, "kube-apiserver"))]);
-    return places({ ...other, plans }) === places(layout) ? [] : ["a machine has moved"];
-  }));
+  expect(
+    checkProblems((layout, input) => {
+      const other = geometryOf({ ...input, slots: input.slots + 5 });
+      const plans = new Map(
+        [...other.plans].map(([id, plan]) => [id, withExtras(plan, ["capacity", "chips", "rules"])]),
+      );
+      const places = (one: StageGeometry): string =>
+        JSON.stringify([[...one.hosts], one.masters.map((id) => processRect(one, id, "kube-apiserver"))]);
+      return places({ ...other, plans }) === places(layout) ? [] : ["a machine has moved"];
+    }),
+  ).resolves.toBeUndefined());
