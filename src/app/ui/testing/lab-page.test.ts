@@ -15,6 +15,7 @@ import { closeLayer, getLayer, isLayerOpen, useNavigation } from "../core/naviga
 import { navigationOfAddress, queryOf } from "../core/navigation/serialize";
 import { autosaveNow, useAutosave } from "../core/persistence/autosave";
 import { goBack } from "../core/playback/time-navigation";
+import { clearProgress } from "../core/progress/progress-store";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../core/scene/cluster-store";
 import { useBoard } from "../core/session/board";
 import { sandboxHandler } from "../core/session/code-consent";
@@ -118,6 +119,13 @@ describe("a lab's page", { shuffle: false }, () => {
     expect(useLabTests.getState().arrived).toEqual(["name", "run"]);
     expect(states()).toEqual(["passed", "failed"]);
     expect(labRecordOf(loaded.key)?.tasks).toMatchObject([{ passed: true }, { passed: false }]);
+  });
+
+  it("forgets its results with the progress, and can be tested again", async () => {
+    clearProgress();
+    expect(states()).toEqual(["untested", "untested"]);
+    await testMyFiles();
+    expect(states()).toEqual(["passed", "failed"]);
   });
 
   it("keeps its results through a stopped test and an undone edit", async () => {

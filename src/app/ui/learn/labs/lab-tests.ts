@@ -5,7 +5,7 @@ import { failsEveryTask, type RunResult, type TaskResult } from "../../../labs/r
 import { testSubmission } from "../../../labs/test-submission";
 import { stateOfVerdict, type VerdictState } from "../../../lessons/results/lab-record";
 import { isSameFiles } from "../../core/labs/lab-folder";
-import { recordVerdicts } from "../../core/labs/lab-progress";
+import { labRecordOf, recordVerdicts } from "../../core/labs/lab-progress";
 import type { LoadedLab } from "../../core/labs/lab-source";
 import {
   keepWorkersUntil,
@@ -13,6 +13,7 @@ import {
   warmUpWorkers,
   workerExecutor,
 } from "../../core/labs/worker-executor";
+import { useProgress } from "../../core/progress/progress-store";
 
 type Files = readonly ManifestFile[];
 
@@ -71,6 +72,14 @@ export function selectTestedLab({ key, lab }: LoadedLab): void {
   stopTests();
   set({ ...INITIAL, subject });
 }
+
+// The results hold the tested files, so they go with the progress, also if another tab has deleted it.
+useProgress.subscribe((progress, before) => {
+  const [key = ""] = get().subject.split(" ");
+  if (!labRecordOf(key, before) || labRecordOf(key, progress)) return;
+  stopTests();
+  set({ ...INITIAL, subject: get().subject });
+});
 
 export function taskStateOf({ results, pending }: LabTests, id: string, files: Files): TaskState {
   const result = results.get(id);
