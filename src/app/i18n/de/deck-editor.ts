@@ -50,6 +50,7 @@ export const deckEditor: DeckEditorMessages = {
   undo: "Rückgängig",
   editor: {
     frontMatter: "Einstellungen",
+    onSlide: (position) => `(Folie ${position})`,
     textOf: (position) => `Text von Folie ${position}`,
     readOnly: "(schreibgeschützt)",
     keys: "Strg+Leertaste zeigt Vorschläge. Mit Escape und dann Tab verlässt du den Editor.",

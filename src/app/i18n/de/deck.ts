@@ -49,6 +49,9 @@ export const deck: DeckMessages = {
   unknownLecture: "Diese Adresse nennt keine Vorlesung, daher wurde die erste geöffnet",
   knownLectures: (names) => `Schreibe nach „lecture=“ einen dieser Namen: ${names}.`,
   notShown: (title) => `„${title}“ konnte nicht gezeigt werden`,
+  withErrors: (positions) => `Diese Folien haben Fehler: ${positions}`,
+  withErrorsHint:
+    "Du siehst ihre letzte fehlerfreie Fassung, aber nur bis zum Neuladen. Korrigiere sie vor der Stunde.",
   differs: (title) => `„${title}“ sieht jetzt anders aus`,
   differsHint:
     "Eine andere Version von Kubarium hat diese Folie festgehalten. " +

@@ -48,6 +48,7 @@ export const deckEditor = {
   undo: "Undo",
   editor: {
     frontMatter: "Deck settings",
+    onSlide: (position: number) => `(slide ${position})`,
     textOf: (position: number) => `Text of slide ${position}`,
     readOnly: "(read-only)",
     keys: "Ctrl+Space lists suggestions. To leave the editor, press Escape and then Tab.",

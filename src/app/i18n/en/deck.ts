@@ -48,6 +48,9 @@ export const deck = {
   unknownLecture: "This address names no lecture, so the first one opened",
   knownLectures: (names: string) => `After “lecture=”, write one of these: ${names}.`,
   notShown: (title: string) => `Could not show “${title}”`,
+  withErrors: (positions: string) => `These slides have errors: ${positions}`,
+  withErrorsHint:
+    "Their last working version is shown, but only until you reload. Correct them before class.",
   differs: (title: string) => `“${title}” now looks different`,
   differsHint: "Another version of Kubarium kept this slide. Here, its pods have other nodes or states.",
   notStored: "The deck could not be saved in this browser",

@@ -146,6 +146,10 @@ export function SlideEditor({ deck }: { readonly deck: Deck }): ReactNode {
     if (line < firstLine || line >= firstLine + rowsOf(content).length) editSlideAt(slideIndexAt(deck, line));
     setTarget({ line, visit: useEditedPart.getState().visit });
   };
+  const otherSlideOf = (line: number): string => {
+    const index = slideIndexAt(deck, line);
+    return index < 0 || index === part.index ? "" : `${words.onSlide(index + 1)} `;
+  };
   const onCursor = (line: number): void => {
     cursorMovedTo(line);
     setCursor({ line, visit: part.visit });
@@ -193,7 +197,9 @@ export function SlideEditor({ deck }: { readonly deck: Deck }): ReactNode {
                 ) : (
                   <TriangleAlert aria-hidden size={14} className="mt-0.5 flex-none text-gold" />
                 )}
-                <span className="min-w-0 wrap-anywhere">{moveMessages().atLine(line, message)}</span>
+                <span className="min-w-0 wrap-anywhere">
+                  {moveMessages().atLine(line, `${otherSlideOf(line)}${message}`)}
+                </span>
               </button>
             </li>
           ))}

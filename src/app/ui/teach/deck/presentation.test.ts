@@ -87,6 +87,16 @@ it("keeps presses while the next moment is still being recorded", async () => {
   expect(shown()).toBe("c");
 });
 
+it("names the slides that it presents in their last working version", async () => {
+  const titles = () => useUi.getState().toasts.map(({ title }) => title);
+  await presentDeck();
+  expect(titles().join()).not.toContain("have errors");
+  putDeck({ ...listedDeck(), text: talk.text.replace("## b\n", "## b\nminutes: x\n") });
+  await presentDeck();
+  expect(titles()).toContain("These slides have errors: 2");
+  togglePresenting();
+});
+
 it("records the deck from the nearest slide on, each once, and stops on exit", async () => {
   showOpenedDeck("long", deckOf("p", "q", "r", "s", "t", "u", "v"), "own");
   [worker.recorded, worker.slow] = [[], "p"];

@@ -407,6 +407,15 @@ export function resetMoment(changed?: DeckMoment): Promise<void> {
   });
 }
 
+/** A slide's last version without errors is not stored, so a rehearsal could hide what fails in class. */
+function warnOfErrors({ slides }: Deck): void {
+  const positions = slides.flatMap(({ written, presented }, index) =>
+    written.problems.length > 0 && presented.problems.length === 0 ? index + 1 : [],
+  );
+  const { withErrors, withErrorsHint } = deckMessages();
+  if (positions.length > 0) toast("error", withErrors(positions.join(", ")), withErrorsHint);
+}
+
 /**
  * Presents the listed deck in projector mode. Leaving that mode leaves the deck.
  * @param index the nearest slide is shown; by default the one on the stage, or else the step where the deck was left
@@ -423,7 +432,7 @@ export function presentDeck(index?: number, step = 0): Promise<void> {
     closeLayer("deck", "dock");
     if (!useUi.getState().present) togglePresenting();
   });
-  return holdKeysDuring(shown);
+  return holdKeysDuring(shown).then(() => warnOfErrors(get().deck));
 }
 
 /** Shows the deck that was presented last, with the edits made since. */
