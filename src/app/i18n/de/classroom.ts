@@ -33,10 +33,10 @@ export const classroom: ClassroomMessages = {
     title: "Deine geheimen Werte mit der Klasse teilen?",
     question:
       "Dieser Cluster oder diese Folie enthält ein eigenes Secret, Passwort oder Token. Wenn du es teilst, kann " +
-      "jedes Gerät der Klasse es lesen, ebenso alle weiteren, die du in dieser Stunde verwendest.",
+      "jedes Gerät der Klasse es lesen. Weitere geheime Werte werden dann in dieser Stunde ohne Frage geteilt.",
     ifRefused:
       "Andernfalls wird die Klasse gebeten, nach vorn zu schauen. Ihre Geräte folgen wieder, wenn du die Aktion " +
-      "rückgängig machst oder eine Folie oder einen Cluster ohne solche Werte öffnest.",
+      "rückgängig machst oder eine Folie oder einen Cluster ohne solche Werte öffnest. Später teilen geht auch.",
     no: "Nicht teilen",
     yes: "Mit der Klasse teilen",
     withheld: "Vor der Klasse verborgen",

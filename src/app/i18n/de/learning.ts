@@ -62,7 +62,7 @@ export const learning: LearningMessages = {
     contents:
       "Ein gespeicherter Kurs enthält deinen ganzen Fortschritt und deine privaten " +
       "Dateien: alle Ordner unter „Dateien“ und deine " +
-      "Controller. Behalte ihn für dich und gib ihn nicht ab.",
+      "Controller. Behalte ihn für dich und gib ihn nicht ab. Zum Wiederherstellen ziehe ihn auf diese Seite.",
     saved: (file) =>
       `Als ${file} gespeichert. Ziehe die Datei in einem anderen Browser auf die Seite, um dort weiterzumachen.`,
     notSaved: "Der Kurs wurde nicht gespeichert",
@@ -146,7 +146,7 @@ export const learning: LearningMessages = {
     },
     restoredFiles: (names) => `Wiederhergestellt: ${names}.`,
     keptFiles: (names) =>
-      `Deine Änderungen in diesem Browser weichen von der Datei ab und bleiben erhalten: ${names}.`,
+      `Deine Änderungen in diesem Browser weichen von der gespeicherten Fassung ab und bleiben erhalten: ${names}.`,
     replace: "Dateien des Ergebnisses nutzen",
     replaceWithSaved: "Gespeicherte Dateien nutzen",
     savedFolder: (folder) => `Die gespeicherten Dateien liegen im Ordner ${folder}.`,

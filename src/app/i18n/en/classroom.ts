@@ -33,10 +33,10 @@ export const classroom = {
     title: "Share your secret values with the class?",
     question:
       "This cluster or slide has a Secret, a password or a token of your own. If you share it, every device in the " +
-      "class can read it, and all others that you use during this class.",
+      "class can read it. Later secret values are then shared without a question, until a new class begins.",
     ifRefused:
       "Otherwise, students are asked to look at your screen. Their devices follow again when you undo that action, " +
-      "or open a slide or a cluster without such values.",
+      "or open a slide or a cluster without such values. You can still share them later.",
     no: "Do not share",
     yes: "Share with the class",
     withheld: "Hidden from the class",

@@ -55,7 +55,7 @@ export const learning = {
     save: "Save my course",
     contents:
       "A saved course has all your progress, and your private files: every folder in Files, and your controllers. " +
-      "Keep it for yourself, and do not hand it in.",
+      "Keep it for yourself, and do not hand it in. To restore it, drop it on this page.",
     saved: (file: string) => `Saved as ${file}. To continue in another browser, drop it on the page there.`,
     notSaved: "The course was not saved",
     tooLarge: (megabytes: number, folder: string) =>
@@ -126,7 +126,8 @@ export const learning = {
       unchanged: "Nothing to restore.",
     },
     restoredFiles: (names: string) => `Restored ${names}.`,
-    keptFiles: (names: string) => `Kept your edits in this browser, which differ from the file: ${names}.`,
+    keptFiles: (names: string) =>
+      `Kept your edits in this browser, which differ from the saved ones: ${names}.`,
     replace: "Use the result's files",
     replaceWithSaved: "Use the saved files",
     savedFolder: (folder: string) => `The saved files are in the folder ${folder}.`,

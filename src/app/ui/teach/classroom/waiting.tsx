@@ -60,6 +60,8 @@ export function CodeForm(): ReactNode {
             className="h-12! text-center text-[24px]!"
             value={code}
             onChange={({ target }) => setCode(target.value)}
+            // oxlint-disable-next-line jsx-a11y/no-autofocus -- the code is all that this page asks for.
+            autoFocus
             inputMode="numeric"
             autoComplete="off"
             required
