@@ -84,8 +84,6 @@ describe("settings", () => {
   it.each([
     ["version: 2", "has version 2"],
     ["write-baseline: b", "write-baseline is not allowed"],
-    ["at-least: 0", "every outage would pass"],
-    ["at-least: {each: 0, web: 1}", "every outage would pass"],
     ["atLeast: 2", 'unknown key "atLeast"'],
     ["at-least: {web: -1}", "at-least of web must be a whole number"],
     ["workers: many", ".kubarium.yaml: workers must be"],

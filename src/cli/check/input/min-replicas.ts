@@ -7,7 +7,7 @@ import { idOf } from "./manifests";
 
 export const AT_LEAST_ANNOTATION = "kubarium/at-least";
 /** The key for all workloads that are not named. */
-export const EACH = "each";
+const EACH = "each";
 
 /** Replica counts by workload name. */
 export type Minimums = ReadonlyMap<string, number>;

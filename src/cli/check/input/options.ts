@@ -4,7 +4,7 @@ import { err, ok, type Result } from "../../../shared/result";
 import type { ClusterConfig } from "../../../cluster/commands";
 import { CLUSTER_FLAGS, clusterUsage, clusterConfigFromFlags } from "../../support/cluster-flags";
 import { parseExternal, type ExternalObject } from "./external";
-import { AT_LEAST_ANNOTATION, EACH, parseMinimums, type Minimums } from "./min-replicas";
+import { AT_LEAST_ANNOTATION, parseMinimums, type Minimums } from "./min-replicas";
 import { argumentsIn, SETTINGS_FILE } from "./settings";
 
 export interface TryOptions {
@@ -153,11 +153,6 @@ function optionsOf(flags: FlagValues, file: FlagValues, settings: string): Resul
     flags: parseMinimums(flags.values["at-least"] ?? [], "at-least"),
     file: parseMinimums(kept["at-least"] ?? [], `${settings}: at-least`),
   };
-  if (atLeast.file.get(EACH) === 0)
-    return err(
-      `${settings}: at-least must not be 0 for each workload, because every outage would pass. ` +
-        "Name the workloads that may be down.",
-    );
   const config = clusterConfigFromFlags(values);
   if (!config.ok)
     return clusterConfigFromFlags(flags.values).ok ? err(`${settings}: ${config.error}`) : config;
