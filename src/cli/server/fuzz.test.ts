@@ -26,6 +26,7 @@ interface Sent {
 }
 
 interface Got {
+  readonly path: string;
   readonly status: number;
   readonly type: string;
   /** Undefined for a streaming response. */
@@ -44,11 +45,11 @@ async function send({ method, path, headers, body }: Sent): Promise<Got> {
   const type = response.headers["content-type"] ?? "";
   if (response.headers["content-length"] === undefined) {
     response.on("error", () => undefined).destroy();
-    return { status, type, text: undefined };
+    return { path, status, type, text: undefined };
   }
   let text = "";
   for await (const chunk of response) text += String(chunk);
-  return { status, type, text };
+  return { path, status, type, text };
 }
 
 /** Snapshots the objects that must not change. */
@@ -112,7 +113,9 @@ beforeAll(async () => {
 afterAll(() => server.close());
 
 /** An error must be a Status whose code matches the HTTP status. */
-function expectWellFormed({ status, type, text }: Got): void {
+function expectWellFormed({ path, status, type, text }: Got): void {
+  // The HTTP library refuses a target that URL parsers read differently.
+  if (/#|^[^?]*(?:\\|\/(?:\.|%2e){1,2}(?:[/?]|$))/i.test(path)) return expect(status).toBe(400);
   if (status < 400) {
     expect([200, 201]).toContain(status);
     return;

@@ -37,6 +37,11 @@ const disk = vi.hoisted(() => {
 });
 vi.stubGlobal("requestAnimationFrame", () => 0);
 vi.stubGlobal("addEventListener", vi.fn());
+vi.stubGlobal("location", new URL("http://localhost/"));
+vi.stubGlobal("history", {
+  state: null,
+  replaceState: (_: null, __: string, to: URL) => (location.href = to.href),
+});
 vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.mock("../core/session/worker-connection", () => import("./same-thread"));
 vi.mock("../core/session/bridge", () => ({ joinBridge: () => Promise.resolve() }));

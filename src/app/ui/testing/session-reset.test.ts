@@ -77,7 +77,7 @@ describe.each(REPLACEMENTS)("%s", (_, replace) => {
   });
 
   it("clears the output that a lesson's checks have cached", async () => {
-    await vi.waitFor(() => expect(cachedOutputOf("echo a", 0)).toBe("a\n"));
+    await vi.waitFor(() => expect(cachedOutputOf("echo a", 0)?.stdout).toBe("a\n"));
     await replace();
     expect(cachedOutputOf("echo a", 0)).toBeUndefined();
   });
