@@ -51,7 +51,9 @@ function deliver(page: Page, type: "drop" | "paste", files: Readonly<Record<stri
 async function dropDeck(page: Page, address: string): Promise<void> {
   await loadPage(page, address);
   await deliver(page, "drop", { "talk.md": DECK, "my diagram.svg": SVG, "photo.jpg": "photo" });
-  await expect(page.locator("[data-deck-problems]")).toHaveText(/^Line 13: The image “none.png” is missing/);
+  await expect(page.locator("[data-deck-problems]")).toHaveText(
+    /^Line 13: \(slide 2\) The image “none.png” is missing/,
+  );
 }
 
 async function download(page: Page): Promise<Buffer> {
