@@ -413,7 +413,7 @@ function warnOfErrors({ slides }: Deck): void {
     written.problems.length > 0 && presented.problems.length === 0 ? index + 1 : [],
   );
   const { withErrors, withErrorsHint } = deckMessages();
-  if (positions.length > 0) toast("error", withErrors(positions.join(", ")), withErrorsHint);
+  if (positions.length > 0) toast("bad", withErrors(positions.join(", ")), withErrorsHint);
 }
 
 /**
