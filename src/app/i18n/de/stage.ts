@@ -1,4 +1,4 @@
-/** German messages for the stage and ledger. */
+/** German messages for the stage. */
 import type { Translations } from "../text";
 import { majorityOf } from "../../../shared/kubernetes/quorum";
 import { plural } from "./plural";
@@ -11,10 +11,7 @@ const ROLES: Readonly<Record<string, string>> = {
   learner: "Learner",
 };
 
-export const stage: Pick<
-  Translations["text"],
-  "volume" | "stage" | "placement" | "phone" | "pod" | "ledger" | "masters"
-> = {
+export const stage: Pick<Translations["text"], "volume" | "stage" | "placement" | "masters"> = {
   volume: {
     title: "Volumes",
     size: "Größe",
@@ -193,134 +190,5 @@ export const stage: Pick<
       InterPodAffinity: "Pod-(Anti-)Affinity verfehlt",
       PodTopologySpread: "Topology Spread verfehlt",
     },
-  },
-
-  phone: {
-    etcd: {
-      leader: "etcd führt",
-      follower: "etcd folgt",
-      candidate: "kandidiert",
-      "pre-candidate": "kandidiert",
-      learner: "etcd-Learner",
-    },
-    noEtcd: "etcd gestoppt",
-    leads: (parts) => `führt: ${parts}`,
-    outside: "Außerhalb",
-    pullPlug: "Ausschalten",
-  },
-
-  pod: {
-    words: {
-      ready: "Ready",
-      "not-ready": "Nicht Ready",
-      creating: "Entsteht",
-      pending: "Wartet",
-      crash: "Absturz",
-      terminating: "Terminating",
-      succeeded: "Fertig",
-      unknown: "Unbekannt",
-      believed: "läuft nicht",
-      orphan: "verwaist",
-      "no-image": "Kein Image",
-      "cannot-start": "Startet nicht",
-      exited: "Beendet",
-      failed: "Fehler",
-    },
-    deleted: "Gelöscht",
-    stillRuns: "läuft noch",
-    reportedAs: (status) => `gemeldet als ${status}`,
-    unresponsive: "hängt",
-    restarts: (count) => plural(count, "Neustart", "Neustarts"),
-    readyContainers: (ready, total) => `${ready} von ${total} Containern bereit`,
-    backoff: "Im Back-off bis zum nächsten Versuch",
-    retryIn: "erneut in",
-    notSimulated: "Nicht simuliert:",
-    standsIn: "Das Programm ist nicht simuliert. An seiner Stelle läuft eine Vertretung.",
-    standInNote: "Die Programme in den Pods sind nur vertreten.",
-    orphaned: "Das Objekt ist gelöscht, doch auf der Maschine läuft der Pod noch.",
-  },
-
-  ledger: {
-    title: "Workloads",
-    milestones: {
-      desired: "Gewünscht",
-      created: "Erstellt",
-      scheduled: "Eingeplant",
-      running: "Laufend",
-      ready: "Ready",
-    },
-    counted: {
-      desired: "gewünscht",
-      created: "erstellt",
-      scheduled: "eingeplant",
-      running: "laufend",
-      ready: "bereit",
-      responding: "erreichbar",
-      reported: "gemeldet",
-    },
-    phrase: (milestone, count, owner) => `${milestone}: ${plural(count, "Pod", "Pods")} (${owner})`,
-    expand: (name) => `Meilensteine von ${name}`,
-    by: {
-      desired: "in etcd",
-      created: "vom Controller",
-      scheduled: "vom Scheduler",
-      running: "von kubelets",
-      ready: "laut Probes",
-    },
-    perNodeBrief: "einer je Node",
-    bar: "Workload im Fokus",
-    none: "Keine Workloads",
-    failing: (count) => `${plural(count, "weiterer Workload", "weitere Workloads")} mit Problem`,
-    actionsOf: (name) => `Aktionen für ${name}…`,
-    inEtcd: (kind) => `${kind}, in etcd`,
-    perNode: "einer je passendem Node",
-    autoscaler: "Autoscaler",
-    cpu: (usage, target) => `CPU ${usage === undefined ? "unbekannt" : `${usage} %`}, Ziel ${target} %`,
-    controller: (kind) => `${kind}-Controller`,
-    kubelets: "kubelets",
-    probes: "Readiness-Probes",
-    reported: (count) => `Gemeldet: ${count} bereit`,
-    responding: (count) =>
-      count === 0 ? "Keiner antwortet" : `Nur ${count} ${count === 1 ? "antwortet" : "antworten"}`,
-    terminating: (count) => `${count} Terminating`,
-    surplus: (count) => `${count} mehr als gewünscht`,
-    noQuorum: "etcd hat kein Quorum",
-    absent: { "kube-controller-manager": "keine Controller", "kube-scheduler": "kein Scheduler" },
-    notRunning: (component) => `${component} läuft nicht`,
-    budget: (name, count) => `Budget ${name}: mindestens ${count} bereit`,
-    blocksDrain: (host) => `Es blockiert den Drain von ${host}`,
-    pendingScale: (now, desired) => `${now} → ${desired}, angefragt…`,
-    notACount: (typed) => `„${typed}“ ist keine Anzahl von Replicas`,
-    tooMany: (replicas) => `${replicas} sind zu viele für die Bühne`,
-    replicaLimit: (max) => `Sie fordert höchstens ${max} Replicas an. Mit kubectl scale geht mehr.`,
-    job: { done: "fertig", running: "laufend", waiting: "nicht laufend", failed: "fehlgeschlagen" },
-    activeJobs: (count) => plural(count, "aktiver Job", "aktive Jobs"),
-    nextRun: (span) => `nächster Lauf in ${span}`,
-    held: {
-      paused: "Pausiert",
-      suspended: "Ausgesetzt (suspend)",
-      partition: "Der Rollout wartet an seiner Partition",
-      "on-delete": "OnDelete: Alte Pods bleiben, bis sie gelöscht werden",
-      forbid: "Forbid: Läufe fallen aus, solange ein Job aktiv ist",
-      gated: "Wartet auf Scheduling Gates",
-    },
-    failed: (reason) => `Fehlgeschlagen: ${reason}`,
-    deleting: (finalizers) => `Wird gelöscht. Finalizer: ${finalizers}`,
-    autoscalerDisabled: "Bei 0 Replicas ist der Autoscaler deaktiviert",
-    misscheduled: (count) =>
-      count === 1
-        ? "1 bleibt auf einem Node, der keinen neuen Pod annimmt"
-        : `${count} bleiben auf Nodes, die keinen neuen Pod annehmen`,
-    stillRunning: (count) =>
-      `${count} ${count === 1 ? "läuft noch, gilt" : "laufen noch, gelten"} aber als nicht bereit`,
-    otherScheduler: (name) => `Kein Scheduler namens ${name} hat den Pod übernommen`,
-    fewer: (name) => `${name}: eins weniger`,
-    more: (name) => `${name}: eins mehr`,
-    wantField: (name) => `Wie viele ${name}`,
-    revisions: (old, current) => `Rollout: ${old} alt, ${current} neu`,
-    newImage: "Neu:",
-    maxTotal: (count) => `Höchstens ${plural(count, "Pod", "Pods")}`,
-    minAvailable: (count) => `Mindestens ${count} verfügbar`,
-    image: "Klicken, um das Image zu ändern",
   },
 };

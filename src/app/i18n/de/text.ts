@@ -5,12 +5,18 @@ import { panels } from "./panels";
 import { status } from "./status";
 import { selected } from "./selected";
 import { stage } from "./stage";
+import { phoneMap } from "./phone-map";
+import { workloadBar } from "./workload-bar";
+import { mapPods } from "./map-pods";
 
 export const text: Translations["text"] = {
   ...panels,
   ...status,
   ...selected,
   ...stage,
+  ...phoneMap,
+  ...workloadBar,
+  ...mapPods,
   appName: "Kubarium",
   starting: "Der Cluster entsteht…",
   loading: "Wird geladen…",
