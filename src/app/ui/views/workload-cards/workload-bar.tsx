@@ -1,6 +1,6 @@
 /** The bar above the view: the focused workload's name, its scaling control, and its milestones from left to right. */
 import { clsx } from "clsx";
-import { useState, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { text } from "../../../i18n/text";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
 import { sideScale, useWindowSize } from "../../core/hooks/use-media";
@@ -10,20 +10,15 @@ import { isBatch, useFocusedWorkload } from "../shared/focused-workload";
 import { useSelected } from "../shared/use-scene";
 import { AddButton, useIsUnbuilt, WorkloadRow } from "./ledger";
 import { MilestoneRows } from "./milestone-rows";
-import { Desired, ExpandButton, JobSummary, ProgressNote, Summary, usePods, useTally } from "./workload-card";
+import { Desired, JobSummary, ProgressNote, Summary, usePods, useTally } from "./workload-card";
 import { ListButton, useWorkloadList, WorkloadList, type List } from "./workload-list";
-
-/** In a lower window, the map needs the height more than the bar does. */
-const MIN_WINDOW_HEIGHT = 700;
 
 interface FocusedProps {
   readonly workload: WorkloadView;
   readonly list: List;
-  /** The button that expands a bar of one line. */
-  readonly children: ReactNode;
 }
 
-function Focused({ workload, list, children }: FocusedProps): ReactNode {
+function Focused({ workload, list }: FocusedProps): ReactNode {
   const pods = usePods(workload);
   const tally = useTally(workload, pods);
   const isSelected = useSelected("workload", workload.id);
@@ -42,39 +37,21 @@ function Focused({ workload, list, children }: FocusedProps): ReactNode {
         <>
           <Summary workload={workload} milestones={tally.rows} hidden />
           <MilestoneRows workload={workload} pods={pods} tally={tally} isInBar />
-          {children}
         </>
       )}
     </div>
   );
 }
 
-/** @param isLow the view is short of height, so the bar takes one line until it is expanded */
-export function WorkloadBar(props: { readonly isLow: boolean }): ReactNode {
-  const [, height = 0] = useWindowSize();
-  const [isExpanded, setIsExpanded] = useState(false);
-  const isLow = props.isLow || height < MIN_WINDOW_HEIGHT;
+export function WorkloadBar(_props: { readonly isLow?: boolean }): ReactNode {
   const list = useWorkloadList();
   const workload = useCluster((state) => sceneOf(state)?.workloads[list.focused]);
   const isUnbuilt = useIsUnbuilt();
   const isStarting = useCluster((state) => sceneOf(state) === null);
   return (
-    <section
-      className="workload-bar"
-      aria-label={text.ledger.bar}
-      data-one-line={(isLow && !isExpanded) || undefined}
-      {...entityHandlers}
-    >
+    <section className="workload-bar" aria-label={text.ledger.bar} data-one-line {...entityHandlers}>
       {workload ? (
-        <Focused workload={workload} list={list}>
-          {isLow && (
-            <ExpandButton
-              workload={workload}
-              isOpen={isExpanded}
-              onToggle={() => setIsExpanded(!isExpanded)}
-            />
-          )}
-        </Focused>
+        <Focused workload={workload} list={list} />
       ) : (
         <div className="bar-workload" data-empty>
           {!isStarting && <ListButton list={list} />}
