@@ -47,7 +47,7 @@ export const SelectButton = (props: ComponentProps<"select">): ReactNode => (
 export function RoundButton({ big, ...rest }: BareButtonProps & { readonly big?: boolean }): ReactNode {
   const look = big
     ? "size-[2.6em] rounded-full bg-ink text-bg2"
-    : "size-7.5 rounded-lg text-mut hover:bg-card2 hover:text-ink";
+    : "size-7.5 rounded-md text-mut hover:bg-card2 hover:text-ink";
   const classes = clsx("grid flex-none place-items-center phone:h-11 phone:min-w-11", look);
   return <BareButton {...rest} className={classes} />;
 }

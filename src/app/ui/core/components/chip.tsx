@@ -1,7 +1,7 @@
 import { styled } from "./styled";
 
 /** A surface sets `--control` to the fill that stands out on it. */
-const FILL = "rounded-[0.4em] border-[1.5px] border-transparent bg-(--control,var(--card2)) px-[0.35em]";
+const FILL = "rounded-em-md border-[1.5px] border-transparent bg-(--control,var(--card2)) px-[0.35em]";
 
 /** A short label, sized in em. */
 export const Chip = styled("span", FILL);
@@ -10,6 +10,6 @@ export const Chip = styled("span", FILL);
 export const NameChip = styled(
   "span",
   FILL,
-  "tag mono truncate py-[0.1em] text-[0.9em]/[1.35] font-medium tracking-[-0.04em]",
+  "tag mono truncate py-[0.1em] text-smaller/[1.35] font-medium tracking-[-0.04em]",
   "data-lit:border-gold",
 );

@@ -7,7 +7,7 @@ import { useRestoreFocus } from "../hooks/focus";
 import { CloseButton } from "./button";
 import { FloatingCard } from "./card";
 
-export const DIALOG_OVERLAY = "fixed inset-0 z-50 bg-bg/60";
+export const DIALOG_OVERLAY = "fixed inset-0 z-dialog bg-bg/60";
 
 interface DialogProps extends ComponentProps<typeof Dialog.Content> {
   readonly title: string;
@@ -31,12 +31,12 @@ export function ModalDialog(props: ModalDialogProps): ReactNode {
         <Dialog.Overlay className={DIALOG_OVERLAY} />
         <FloatingCard
           as={Dialog.Content}
-          className={clsx("fixed inset-x-0 z-50 mx-auto max-w-[94%] overflow-auto", className)}
+          className={clsx("fixed inset-x-0 z-dialog mx-auto max-w-[94%] overflow-auto", className)}
           {...(question === undefined && { "aria-describedby": undefined })}
           {...rest}
         >
           <div className="flex items-start">
-            <Dialog.Title className="mr-auto text-[20px] font-[560]">{title}</Dialog.Title>
+            <Dialog.Title className="mr-auto text-xl font-semibold">{title}</Dialog.Title>
             {tools}
             {question === undefined && <CloseButton label={text.help.close} onClick={onClose} data-close />}
           </div>
@@ -68,7 +68,7 @@ export function PanelDialog({
         <FloatingCard
           as={Dialog.Content}
           className={clsx(
-            "fixed top-[calc(3.6*var(--bar-font))] left-2 z-50",
+            "fixed top-[calc(3.6*var(--bar-font))] left-2 z-dialog",
             "max-h-[80vh] w-[min(400px,100vw-16px)] overflow-auto p-4",
           )}
           style={anchor && beside(anchor)}
@@ -76,7 +76,7 @@ export function PanelDialog({
           // The menu or palette that opened the dialog restores its own focus as it closes.
           onFocusOutside={(event: Event) => event.preventDefault()}
         >
-          <Dialog.Title className="mb-3 text-[15px] font-semibold">{title}</Dialog.Title>
+          <Dialog.Title className="mb-3 text-md font-semibold">{title}</Dialog.Title>
           {children}
           <CloseButton className="absolute top-3 right-3" label={text.help.close} onClick={onClose} />
         </FloatingCard>

@@ -5,7 +5,7 @@ import { useId, type ComponentProps, type ReactElement, type ReactNode } from "r
 import { styled } from "./styled";
 
 const CONTROL =
-  "mono rounded-[7px] border border-line2 bg-bg2 px-2 text-[12.5px] font-medium text-ink " +
+  "mono rounded-md border border-line2 bg-bg2 px-2 text-sm font-medium text-ink " +
   "aria-invalid:border-bad projector:border-2";
 
 export const Input = styled("input", CONTROL, "h-7 min-w-0");
@@ -23,7 +23,7 @@ export function SearchInput(props: ComponentProps<"input"> & { readonly label: s
   return <Input type="search" aria-label={label} placeholder={label} {...rest} className={classes} />;
 }
 
-const SMALL_LABEL = "text-[11px] font-semibold text-dim";
+const SMALL_LABEL = "text-xs font-semibold text-dim";
 
 /** The small heading of a group of fields or facts. */
 export const GroupLabel = styled("h3", SMALL_LABEL);
@@ -71,12 +71,12 @@ export function Field({
         </Slot.Root>
       </div>
       {Boolean(hint) && (
-        <p id={`${id}hint`} className="text-[11.5px] text-mut">
+        <p id={`${id}hint`} className="text-xs text-mut">
           {hint}
         </p>
       )}
       {error && (
-        <p id={`${id}error`} role="alert" className="text-[11.5px] whitespace-pre-line text-bad">
+        <p id={`${id}error`} role="alert" className="text-xs whitespace-pre-line text-bad">
           {error}
         </p>
       )}

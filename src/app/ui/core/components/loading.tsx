@@ -9,7 +9,7 @@ const AreaLoading = styled("div", "loading");
 /** A progress note above other content. */
 export const FloatingLoading = styled(
   FloatingCard,
-  "loading absolute inset-x-2 top-2 z-30 m-auto h-auto w-fit text-ink",
+  "loading absolute inset-x-2 top-2 z-bar m-auto h-auto w-fit text-ink",
 );
 
 /** Fills an area whose content is loading. `floating` is for content without an area of its own, such as a dialog. */

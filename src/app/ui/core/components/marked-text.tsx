@@ -4,7 +4,7 @@ import { isUnbroken, type TextRun } from "../../../../shared/text/marked-output"
 
 /** The outline takes no room, so that a table's columns stay aligned. */
 const MARK =
-  "rounded-[0.15em] bg-(--acting) box-decoration-clone font-bold text-(--ink) outline-[0.08em] outline-(--gold)";
+  "rounded-em-sm bg-(--acting) box-decoration-clone font-bold text-(--ink) outline-[0.08em] outline-(--gold)";
 
 /** Lower than a row, so that the marks of adjacent rows stay apart. */
 const UNBROKEN = "inline-block indent-0 leading-[1.08] whitespace-pre";

@@ -22,16 +22,12 @@ function showCrashScreen(container: Element, error: unknown, restore: () => void
   const { page, details } = text.crash;
   const button = element("button", "btn primary justify-self-start", page.again);
   button.addEventListener("click", restore);
-  const report = element(
-    "pre",
-    "mono pt-2 text-[12px]/[1.45] whitespace-pre-wrap wrap-anywhere",
-    String(error),
-  );
+  const report = element("pre", "mono pt-2 text-xs/[1.45] whitespace-pre-wrap wrap-anywhere", String(error));
   report.translate = false;
   const card = element(
     "div",
     `${FLOATING_CARD} grid max-w-[560px] gap-3 p-6`,
-    element("h2", "text-[20px] font-[560]", page.title),
+    element("h2", "text-xl font-semibold", page.title),
     element("p", "text-mut", page.text),
     button,
     element("details", "", element("summary", "min-h-6 cursor-pointer text-mut", details), report),

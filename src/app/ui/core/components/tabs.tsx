@@ -24,7 +24,7 @@ export const InlineTabList = styled(Radix.List, "flex gap-1");
 
 export const Tab = styled(
   Radix.Trigger,
-  "min-h-7.5 flex-none border-b-2 border-transparent px-[5px] text-[12px] text-mut -outline-offset-2",
+  "min-h-7.5 flex-none border-b-2 border-transparent px-[5px] text-xs text-mut -outline-offset-2",
   "aria-selected:border-gold aria-selected:font-semibold aria-selected:text-ink",
   "forced-colors:aria-selected:[outline:3px_solid_Highlight] forced-colors:aria-selected:-outline-offset-3",
 );
@@ -32,7 +32,7 @@ export const Tab = styled(
 /** A tab that chooses the content of a large area. It looks like the switch between the views. */
 export const PillTab = styled(
   Radix.Trigger,
-  "min-h-[2em] rounded-[0.55em] px-[0.7em] text-[0.94em]/tight font-[560] text-mut hover:bg-card2",
+  "min-h-[2em] rounded-em-md px-[0.7em] text-smaller/tight font-semibold text-mut hover:bg-card2",
   "aria-selected:bg-ink aria-selected:text-bg2 phone:flex-auto phone:px-[0.4em] pointer-coarse:min-h-9",
   "forced-colors:aria-selected:[outline:3px_solid_Highlight] forced-colors:aria-selected:-outline-offset-3",
 );

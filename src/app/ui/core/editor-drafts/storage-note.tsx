@@ -13,7 +13,7 @@ export function StorageNote({
   const storage = useEditorDrafts(({ held }) => held[editor]?.storage ?? "localStorage");
   if (storage === "localStorage") return null;
   return (
-    <p role="alert" className={`text-[12px] text-bad ${className}`}>
+    <p role="alert" className={`text-xs text-bad ${className}`}>
       {draftMessages().unstored[storage]}
     </p>
   );

@@ -90,7 +90,7 @@ export function About({ entity, found, named = false }: Props): ReactNode {
       {last && <div className="last-act">{last}</div>}
       {command && refusal && <div>{refusal}</div>}
       {command && !refusal && !named && (
-        <div className="text-[0.85em]" data-shell-line>
+        <div className="text-smaller" data-shell-line>
           {command.type === "start-component" ? text.selection.start : text.selection.stop}:{" "}
           <code className="mono select-all">{shellLineOf(command)}</code>
         </div>

@@ -62,7 +62,7 @@ export function GlossaryTermButton({ glossary, word, children, onDefinitionToggl
           // After a mouse click, do not focus the term: Space must still toggle playback.
           onCloseAutoFocus={(event) => byMouse && event.preventDefault()}
         >
-          <b id={`${id}name`} className="font-[640]">
+          <b id={`${id}name`} className="font-semibold">
             <InlineIcon name={componentOf(word)} />
             {name}
           </b>

@@ -19,7 +19,7 @@ export function WatchedRunBar(): ReactNode {
   const { lab, run, owner, backLabel = words.toCluster } = watched;
   return (
     <section
-      className="flex flex-none items-center justify-between gap-2 border-b border-line px-3 py-1.5 text-[15px]"
+      className="flex flex-none items-center justify-between gap-2 border-b border-line px-3 py-1.5 text-md"
       aria-label={words.testRun}
       data-watched-run={run.task}
     >

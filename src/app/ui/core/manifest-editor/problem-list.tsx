@@ -70,7 +70,7 @@ function Row({
   );
 }
 
-const HEADING = "px-[0.93em] text-[0.86em] font-semibold text-mut";
+const HEADING = "px-[0.93em] text-smaller font-semibold text-mut";
 
 function Group({
   problems,

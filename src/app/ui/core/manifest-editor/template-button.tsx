@@ -8,7 +8,7 @@ import { listTemplates } from "./help/completion-keys";
 export function TemplateButton({ editor }: { readonly editor: RefObject<EditorView | null> }): ReactNode {
   return (
     <Button
-      className="absolute right-4 bottom-2 z-1 bg-bg2!"
+      className="absolute right-4 bottom-2 z-raised bg-bg2!"
       translate="yes"
       data-action="add-template"
       onClick={() => editor.current && listTemplates(editor.current)}

@@ -292,7 +292,7 @@ function ImportClusterHelp(): ReactNode {
       <h3 className="mb-2 font-semibold">{words.own}</h3>
       <p className="m-0 text-mut">{words.how}</p>
       <p className="mb-0 mt-2 flex items-center gap-2">
-        <code className="mono min-w-0 flex-1 text-[12px] wrap-anywhere">{DUMP_COMMAND}</code>
+        <code className="mono min-w-0 flex-1 text-xs wrap-anywhere">{DUMP_COMMAND}</code>
         <Button onClick={() => attempt(words.copy, copyText(DUMP_COMMAND))}>{words.copy}</Button>
       </p>
     </section>

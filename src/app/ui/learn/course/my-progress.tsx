@@ -94,13 +94,13 @@ function PrintedReport({ summary, rows, missed }: ReportProps): ReactNode {
         {words.title} <small>{today}</small>
       </h1>
       <p className="mb-2">{summary}</p>
-      <div className="text-[8pt] leading-tight [&_:is(th,td)]:py-[0.5pt]!">
+      <div className="text-xs leading-tight [&_:is(th,td)]:py-[0.5pt]!">
         <LessonTable rows={rows} />
         <LabTable />
         <IncidentTable />
       </div>
       {missed.length > 0 && <h2>{words.missed}</h2>}
-      <ul className="columns-2 text-[8pt] leading-tight">
+      <ul className="columns-2 text-xs leading-tight">
         {missed.slice(0, MAX_PRINTED_QUESTIONS).map((one) => (
           <li key={placeOf(one)} className="break-inside-avoid pt-[2pt]">
             <b>{placeOf(one)}:</b> {one.question}
@@ -118,7 +118,7 @@ function MissedList({ missed }: Pick<ReportProps, "missed">): ReactNode {
   const words = learningMessages().progress;
   return (
     <section>
-      <h4 className="text-[16px] font-semibold">{words.missed}</h4>
+      <h4 className="text-lg font-semibold">{words.missed}</h4>
       <p className="text-mut">{words.missedHint}</p>
       <ul data-missed>
         {missed.map((one) => (
@@ -156,7 +156,7 @@ export function MyProgress(): ReactNode {
   const hasRows = rows.length + progress.labs.length + progress.incidents.length > 0;
   return (
     <section className="grid grid-cols-1 gap-4 border-t border-line pt-6" data-progress>
-      <h3 className="text-[20px] font-[560]">{words.title}</h3>
+      <h3 className="text-xl font-semibold">{words.title}</h3>
       <p role="status">{hasRows ? summary : words.empty}</p>
       {missed.length > 0 && <MissedList missed={missed} />}
       <LessonTable rows={rows} />

@@ -19,8 +19,8 @@ import { StepLink } from "./step-link";
 import { UnitEnd } from "./unit-end";
 
 const MARKDOWN = clsx(
-  "[&_:is(code,pre)]:font-(family-name:--mono) [&_:is(code,pre)]:text-[0.87em] [&_code]:wrap-anywhere",
-  "[&_pre]:overflow-auto [&_pre]:rounded-lg [&_pre]:bg-card2 [&_pre]:p-2 [&_strong]:font-semibold",
+  "[&_:is(code,pre)]:font-(family-name:--mono) [&_:is(code,pre)]:text-smaller [&_code]:wrap-anywhere",
+  "[&_pre]:overflow-auto [&_pre]:rounded-md [&_pre]:bg-card2 [&_pre]:p-2 [&_strong]:font-semibold",
 );
 const PARAGRAPHS = "grid grid-cols-1 gap-2";
 
@@ -42,7 +42,7 @@ function Context({ current }: { readonly current: LessonQuestion }): ReactNode {
     <>
       {before && (
         <details className="text-mut" open={see === ""}>
-          <summary className="cursor-pointer py-0.5 text-[0.875em]">{courseMessages().review.before}</summary>
+          <summary className="cursor-pointer py-0.5 text-smaller">{courseMessages().review.before}</summary>
           <div className={`${PARAGRAPHS} border-l-2 border-line pl-3`}>
             {proseOf(current, current.step - 1, `${before.see}\n\n${before.why}`)}
           </div>
@@ -107,11 +107,8 @@ function ReviewQuestion({ unit, current, position, isLast, onNext, onEnd }: Ques
       data-review={unit.id}
     >
       <StorageWarning />
-      <div
-        className={`grid grid-cols-1 gap-3 text-[17px] low:gap-2 low:text-[15px] ${MARKDOWN}`}
-        lang={entry.lang}
-      >
-        <div className="flex flex-wrap items-baseline justify-between gap-x-4 text-[0.875em]">
+      <div className={`grid grid-cols-1 gap-3 text-lg low:gap-2 low:text-md ${MARKDOWN}`} lang={entry.lang}>
+        <div className="flex flex-wrap items-baseline justify-between gap-x-4 text-smaller">
           <h3 ref={takeFocus} tabIndex={-1} className="font-semibold text-mut outline-none">
             {position}
           </h3>
@@ -121,7 +118,7 @@ function ReviewQuestion({ unit, current, position, isLast, onNext, onEnd }: Ques
         {isMarked ? (
           <div ref={showResult} tabIndex={-1} className="grid grid-cols-1 gap-3 outline-none">
             <MarkedAnswers question={prompt} answers={choices} chosen={chosen} />
-            {!right && <p className="text-[0.875em] text-mut">{words.staysOpen}</p>}
+            {!right && <p className="text-smaller text-mut">{words.staysOpen}</p>}
             <Section label={lessonMessages().why}>
               {proseOf(current, step, entry.lesson.steps[step]?.why ?? "")}
             </Section>

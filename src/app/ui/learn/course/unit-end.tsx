@@ -23,7 +23,7 @@ type Questions = readonly LessonQuestion[];
 const only = (state: LessonQuestion["state"], all: Questions): Questions =>
   all.filter((one) => one.state === state);
 
-const HEADING = "text-[18px] font-semibold";
+const HEADING = "text-lg font-semibold";
 const ROW = "flex flex-wrap items-baseline justify-between gap-x-4 border-b border-line py-1.5";
 const BAR_COLORS = { understood: "bg-ready", missed: "bg-bad", unanswered: "bg-line" };
 
@@ -44,13 +44,13 @@ function Score({
     missed.length === 0 && (unanswered.length > 0 ? words.purpose : words.nothingMissed),
   ];
   return (
-    <div ref={takeFocus} tabIndex={-1} className="grid gap-2 rounded-2xl bg-zone p-4 outline-none">
+    <div ref={takeFocus} tabIndex={-1} className="grid gap-2 rounded-lg bg-zone p-4 outline-none">
       {isComplete && (
-        <p className="flex items-center gap-2 text-[24px]/tight font-bold text-good">
+        <p className="flex items-center gap-2 text-xl/tight font-bold text-good">
           <CircleCheck size={26} className="flex-none" aria-hidden /> {words.complete}
         </p>
       )}
-      <h3 className="text-[20px]/tight font-semibold">{words.score(understood.length, questions.length)}</h3>
+      <h3 className="text-xl/tight font-semibold">{words.score(understood.length, questions.length)}</h3>
       <div className="flex h-2 gap-0.5 forced-color-adjust-none" aria-hidden>
         {[...understood, ...missed, ...unanswered].map((one) => (
           <span key={keyOfQuestion(one)} className={clsx("flex-1 rounded-xs", BAR_COLORS[one.state])} />
@@ -74,7 +74,7 @@ const OpenQuestions = ({ unit, questions }: ListProps): ReactNode =>
         {questions.map((one) => (
           <li key={keyOfQuestion(one)} className={ROW} lang={one.entry.lang}>
             {markdownToText(withExamples(one.question.text, one.entry.lesson, one.step))}
-            <small className="ml-auto text-[13px] text-mut">
+            <small className="ml-auto text-sm text-mut">
               <StepLink unit={unit} to={one} />
             </small>
           </li>

@@ -55,7 +55,7 @@ export function UnitRow({ unit, states, next }: Props): ReactNode {
     <b className="font-semibold text-good">{courseMessages().review.complete}</b>
   );
   return (
-    <li className="rounded-2xl bg-zone py-2" data-unit={unit.id}>
+    <li className="rounded-lg bg-zone py-2" data-unit={unit.id}>
       <div className={clsx(COLUMNS, "xl:min-h-19")} role="group" aria-labelledby={`unit-${unit.id}`}>
         <UnitHeading unit={unit} note={note} />
         {states.map((state) => (

@@ -12,9 +12,9 @@ const Definitions = ({ terms }: { readonly terms: ReturnType<typeof entriesOf> }
   <dl className="grid gap-3.5">
     {terms.map(([word, { name, text: definition }]) => (
       <div key={word} data-result="term" className="grid grid-cols-[1fr_auto] gap-x-3 gap-y-px">
-        <dt className="font-[640]">{name}</dt>
+        <dt className="font-semibold">{name}</dt>
         <dd className="col-span-full leading-[1.45]">{definition}</dd>
-        <dd className="col-2 row-1 text-[12px] leading-[1.45]">
+        <dd className="col-2 row-1 text-xs leading-[1.45]">
           <LessonLink word={word} name={name} />
         </dd>
       </div>

@@ -64,7 +64,7 @@ function Keys(): ReactNode {
       ) : (
         <>
           <KeyList rows={generalKeys(false)} />
-          <h3 className="mb-2 mt-5 font-[600]">{menuMessages().help.presenting}</h3>
+          <h3 className="mb-2 mt-5 font-semibold">{menuMessages().help.presenting}</h3>
           <KeyList rows={presentingKeys()} />
         </>
       )}

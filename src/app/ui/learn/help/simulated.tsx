@@ -6,7 +6,7 @@ import { simulated as inEnglish } from "../../../i18n/en/simulated";
 import { activeTranslations } from "../../../i18n/text";
 import { matches, searchProducts } from "./search";
 
-const HEADING = "mb-1 mt-4 text-[16px] font-[600]";
+const HEADING = "mb-1 mt-4 text-lg font-semibold";
 
 function Bullets({ items }: { readonly items: readonly string[] }): ReactNode {
   return (
@@ -63,8 +63,8 @@ export function Simulated(): ReactNode {
         <dl>
           {products.map(({ name, checkedAgainst, ...help }) => (
             <div key={name} className="mt-3 flex flex-wrap items-baseline justify-between gap-x-3">
-              <dt className="font-[640]">{name}</dt>
-              <dd className="text-[12px] text-mut">{words.checkedAgainst[checkedAgainst]}</dd>
+              <dt className="font-semibold">{name}</dt>
+              <dd className="text-xs text-mut">{words.checkedAgainst[checkedAgainst]}</dd>
               <dd className="w-full">{help[language]}</dd>
             </div>
           ))}

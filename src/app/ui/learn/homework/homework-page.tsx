@@ -113,7 +113,7 @@ export function HomeworkPage(): ReactNode {
     >
       <StorageWarning isHomework />
       {problems.filter(Boolean).map((problem, i) => (
-        <p key={i} role="alert" className="rounded-lg border border-bad px-3 py-2 wrap-anywhere">
+        <p key={i} role="alert" className="rounded-md border border-bad px-3 py-2 wrap-anywhere">
           {problem}
         </p>
       ))}

@@ -71,7 +71,7 @@ function TaskButton({ task }: { readonly task: Task }): ReactNode {
     <button
       type="button"
       className={clsx(
-        "flex min-h-9 w-full cursor-pointer items-baseline gap-2 rounded-lg px-2 py-1.5 text-left",
+        "flex min-h-9 w-full cursor-pointer items-baseline gap-2 rounded-md px-2 py-1.5 text-left",
         "hover:bg-card max-sm:py-2.5",
       )}
       data-assigned-lab={kind === "lab" ? id : undefined}
@@ -85,10 +85,7 @@ function TaskButton({ task }: { readonly task: Task }): ReactNode {
       />
       <span className="min-w-0 font-medium wrap-anywhere">{title}</span>{" "}
       <span
-        className={clsx(
-          "ml-auto max-w-1/2 flex-none text-right text-[14px]",
-          isDone ? "text-good" : "text-mut",
-        )}
+        className={clsx("ml-auto max-w-1/2 flex-none text-right text-md", isDone ? "text-good" : "text-mut")}
       >
         {status}
       </span>
@@ -105,12 +102,12 @@ interface Props extends TasksProps {
 export function HomeworkRow({ unit, items, tasks, next }: Props): ReactNode {
   const isWhole = unit && assignmentsOfUnit(unit).some((all) => all.every((item) => items.includes(item)));
   return (
-    <li className="grid grid-cols-1 gap-2 rounded-2xl bg-zone p-2" data-unit={unit?.id}>
+    <li className="grid grid-cols-1 gap-2 rounded-lg bg-zone p-2" data-unit={unit?.id}>
       <div className="grid grid-cols-2 gap-2 md:grid-cols-4 xl:min-h-19 xl:grid-cols-[1.6fr_repeat(4,1fr)]">
         {unit ? (
           <UnitHeading unit={unit} />
         ) : (
-          <h3 className="col-span-full self-center px-2 py-1 text-[20px]/7 font-semibold xl:col-span-1">
+          <h3 className="col-span-full self-center px-2 py-1 text-xl/7 font-semibold xl:col-span-1">
             {courseMessages().homework.others}
           </h3>
         )}

@@ -60,7 +60,7 @@ export function ResultForm({ items, getWork, isMain = true }: ResultFormProps): 
         >
           {words.name}
           <Input
-            className="h-10! w-full font-sans text-[16px]! @xl:w-72"
+            className="h-10! w-full font-sans text-lg! @xl:w-72"
             autoComplete="name"
             maxLength={MAX_NAME_LENGTH}
             aria-invalid={status === "no-name"}
@@ -97,7 +97,7 @@ export function ResultNotes({ items }: Pick<ResultFormProps, "items">): ReactNod
   const { assignment: words, progress } = learningMessages();
   const labCount = labIdsIn(items).length;
   return (
-    <div className="grid max-w-200 gap-2 text-[14px] text-mut">
+    <div className="grid max-w-200 gap-2 text-md text-mut">
       <p>
         {words.unfinished} {progress[isOneFile ? "storedOutsideFile" : "stored"]}
       </p>

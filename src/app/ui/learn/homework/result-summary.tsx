@@ -37,7 +37,7 @@ export function ResultSummary({ items, open }: Props): ReactNode {
   const incidents = useIncidentCounts(items);
   return (
     <ul
-      className="grid gap-2 rounded-lg border border-line px-3 py-2 wrap-anywhere"
+      className="grid gap-2 rounded-md border border-line px-3 py-2 wrap-anywhere"
       aria-label={words.assignment.handedIn}
       data-result-summary
     >

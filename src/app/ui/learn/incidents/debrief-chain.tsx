@@ -123,7 +123,7 @@ function Evidence({ link: { command, marks, output, seenBy }, lines, isPending }
         </code>
         {seenBy === "none" && <small>{words.notSeen}</small>}
         {typeof seenBy === "object" && (
-          <span className="text-[0.87em] font-semibold text-good" title={seenBy.text}>
+          <span className="text-smaller font-semibold text-good" title={seenBy.text}>
             <Check className="mr-0.5 inline size-[1em]" aria-hidden />
             {words.seenBy(lines.indexOf(seenBy) + 1)}
           </span>
@@ -166,16 +166,16 @@ export function DebriefChain({ part, start, links, onReplay, ...rest }: Props): 
           {index > 0 && <ArrowDown className="ml-[2em] size-[1.25em] text-mut" aria-hidden />}
           <div
             className={clsx(
-              "grid grid-cols-1 gap-0.5 rounded-xl bg-card px-[0.9em] py-[0.45em] wrap-anywhere",
+              "grid grid-cols-1 gap-0.5 rounded-lg bg-card px-[0.9em] py-[0.45em] wrap-anywhere",
               link.isCause ? "border-2 border-bad" : "border border-line2",
             )}
           >
             <div className="flex flex-wrap items-baseline justify-between gap-x-3">
-              <strong className="min-w-0 text-[1.1em]/snug">{withCodeSpans(link.text)}</strong>
+              <strong className="min-w-0 text-larger/snug">{withCodeSpans(link.text)}</strong>
               {link.isCause && (
                 <Button
                   tone="plain"
-                  className="-mx-2.5 text-[0.87em] phone:hidden"
+                  className="-mx-2.5 text-smaller phone:hidden"
                   data-action="replay-cause"
                   onClick={onReplay}
                 >

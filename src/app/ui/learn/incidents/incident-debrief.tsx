@@ -90,7 +90,7 @@ function Explanation({
       )}
       {lesson && (
         <Button
-          className="h-auto min-h-7 justify-self-start text-left text-[0.875em] whitespace-normal"
+          className="h-auto min-h-7 justify-self-start text-left text-smaller whitespace-normal"
           onClick={() => requestLesson({ id: lesson.id, step: 0 })}
         >
           {words.lesson(lesson.lesson.title)}
@@ -130,7 +130,7 @@ function Buttons({ loaded, open, hasCommands }: ButtonProps): ReactNode {
   return (
     <>
       {unit && <p>{courseMessages().incidentsSolved(count, unit.levels.length, unit.number)}</p>}
-      <div className="flex flex-wrap gap-2 text-[0.875em] empty:hidden">
+      <div className="flex flex-wrap gap-2 text-smaller empty:hidden">
         {(isHomework || isUnitDone) && <Button {...next} />}
         {part && (isHomework || !isUnitDone) && <NextPartButton after={part} tone="normal" />}
       </div>

@@ -73,7 +73,7 @@ function RepairCheck({ count }: { readonly count: number }): ReactNode {
   const state = repair?.state;
   return (
     <>
-      <div className="flex flex-wrap gap-2 text-[0.875em]">
+      <div className="flex flex-wrap gap-2 text-smaller">
         <TimeButton />
       </div>
       <div role="status" className="empty:absolute">
@@ -136,7 +136,7 @@ export function IncidentWork({
       stageNote={words.countsAsHint}
     >
       {rules.length > 0 && (
-        <details className="text-[0.94em]">
+        <details className="text-smaller">
           <summary className="cursor-pointer text-mut">{words.repair.requirements}</summary>
           <LabText text={rules.join("\n\n")} />
         </details>

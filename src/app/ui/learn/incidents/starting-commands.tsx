@@ -30,14 +30,14 @@ export function StartingCommands({ open }: { readonly open: OpenIncident }): Rea
   const label = incidentMessages().cause.startWith;
   return (
     isFirst && (
-      <div role="group" aria-label={label} className="flex flex-wrap gap-1.5 text-[0.85em]">
+      <div role="group" aria-label={label} className="flex flex-wrap gap-1.5 text-smaller">
         <span className="w-full text-mut" aria-hidden>
           {label}
         </span>
         {(TOPIC_COMMANDS[open.incident.topic] ?? COMMANDS).map((text) => (
           <Button
             key={text}
-            className="mono px-1.5 text-[0.95em] text-ink phone:h-9"
+            className="mono px-1.5 text-smaller text-ink phone:h-9"
             translate="no"
             title={toTerminal}
             data-starting-command

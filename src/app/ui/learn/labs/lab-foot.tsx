@@ -73,7 +73,7 @@ function Status({ loaded: { lab }, files }: Props): ReactNode {
   const note = noteOf();
   return (
     <div
-      className={note ? "flex w-full items-center justify-between gap-2 text-[0.875em] text-mut" : "sr-only"}
+      className={note ? "flex w-full items-center justify-between gap-2 text-smaller text-mut" : "sr-only"}
       data-lab-status
     >
       <p className="min-w-0 wrap-anywhere">

@@ -77,7 +77,7 @@ function Introduction({ text }: { readonly text: string }): ReactNode {
   const isShown = useLab((state) => state.showsIntroduction);
   const Chevron = isShown ? ChevronDown : ChevronRight;
   return (
-    <section className="text-[0.94em] leading-[1.35]" data-lab-introduction>
+    <section className="text-smaller leading-[1.35]" data-lab-introduction>
       <button
         type="button"
         className="flex min-h-6 items-center gap-1 text-mut hover:text-ink"
@@ -159,7 +159,7 @@ function Tasks({ loaded, files, openId }: LabProps & { readonly openId: string |
           <TaskItem key={task.id} lab={lab} task={task} files={files} isOpen={task.id === openId} />
         ))}
       </ol>
-      <div className="text-[0.94em] leading-[1.35] text-mut">
+      <div className="text-smaller leading-[1.35] text-mut">
         <LabText text={words.howTo} />
       </div>
       <LabFoot loaded={loaded} files={files} openId={openId} />

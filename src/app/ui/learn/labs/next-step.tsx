@@ -71,11 +71,11 @@ export function NextStep({ loaded, files }: Props): ReactNode {
     <>
       {isFinished && (
         <Notice className="border-good! bg-good/10" data-lab-notice="finished">
-          <strong className="flex items-center gap-2 text-[1.15em]" tabIndex={-1} data-panel-focus>
+          <strong className="flex items-center gap-2 text-larger" tabIndex={-1} data-panel-focus>
             <CircleCheck size="1.3em" className="flex-none text-good" aria-hidden />
             {words.finished}
           </strong>
-          {!isUntouched && <p className="text-[0.94em]">{words.leftovers}</p>}
+          {!isUntouched && <p className="text-smaller">{words.leftovers}</p>}
           {!isFresh && (
             <Button
               data-action="reset-and-apply"
@@ -89,7 +89,7 @@ export function NextStep({ loaded, files }: Props): ReactNode {
         </Notice>
       )}
       {isFresh && (
-        <Notice className="text-[0.94em]" data-lab-notice="fresh">
+        <Notice className="text-smaller" data-lab-notice="fresh">
           <p role="status">{words.freshCluster}</p>
         </Notice>
       )}

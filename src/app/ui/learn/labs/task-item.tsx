@@ -48,7 +48,7 @@ function TaskDetails({ lab, task, files, state }: Props & { readonly state: Task
     if (failed && isReady) attempt(words.watch, watchFailure(lab, result?.files ?? files, failed, terminal));
   };
   return (
-    <div className="grid grid-cols-1 gap-2 px-3 pb-3 text-[0.94em] leading-[1.35]">
+    <div className="grid grid-cols-1 gap-2 px-3 pb-3 text-smaller leading-[1.35]">
       <LabText text={task.text} />
       <RunList
         lab={lab}
@@ -112,14 +112,14 @@ export function TaskItem({ isOpen, ...props }: Props & { readonly isOpen: boolea
   return (
     <li
       ref={item}
-      className={clsx("-mx-2 rounded-lg buttons:text-ink", isOpen && "bg-card2 [&_pre]:bg-bg2")}
+      className={clsx("-mx-2 rounded-md buttons:text-ink", isOpen && "bg-card2 [&_pre]:bg-bg2")}
       data-task={task.id}
       data-task-result={state === "untested" ? undefined : state}
     >
       <h3>
         <button
           type="button"
-          className="flex w-full items-start gap-2 rounded-lg px-3 py-2 text-left -outline-offset-2 hover:bg-card2"
+          className="flex w-full items-start gap-2 rounded-md px-3 py-2 text-left -outline-offset-2 hover:bg-card2"
           aria-expanded={isOpen}
           data-panel-focus={isOpen || undefined}
           onClick={() => openTask(isOpen ? undefined : task.id)}

@@ -107,7 +107,7 @@ export function AuthorTools({
     setStatus((await copyOrShow(link)) ? copied : "");
   };
   return (
-    <Section className="gap-y-2.5 border-t border-line pt-3 text-[0.9em]" label={author}>
+    <Section className="gap-y-2.5 border-t border-line pt-3 text-smaller" label={author}>
       <p>{dropAgain}</p>
       <Conditions shelved={shelved} step={state.step} />
       <div className="lesson-actions">
@@ -143,7 +143,7 @@ function ErrorList({ errors }: { readonly errors: readonly LessonFileError[] }):
 export function LessonErrors({ faulty }: { readonly faulty: NonNullable<PlayerState["faulty"]> }): ReactNode {
   const { strange, dropAgain } = lessonMessages();
   return (
-    <Notice className="lesson-faults border-bad! text-[0.9em]" role="alert">
+    <Notice className="lesson-faults border-bad! text-smaller" role="alert">
       <h3>{strange(faulty.name, faulty.faults.length)}</h3>
       <ErrorList errors={faulty.faults} />
       <p>{dropAgain}</p>
@@ -156,7 +156,7 @@ export function LessonErrors({ faulty }: { readonly faulty: NonNullable<PlayerSt
 export function PlayableErrors({ errors }: { readonly errors: readonly LessonFileError[] }): ReactNode {
   const { hasErrors, neverMet } = lessonMessages();
   return (
-    <Notice className="lesson-faults border-bad! text-[0.9em]" role="status">
+    <Notice className="lesson-faults border-bad! text-smaller" role="status">
       <h3>{hasErrors(errors.length)}</h3>
       <ErrorList errors={errors} />
       <p>{neverMet}</p>

@@ -28,9 +28,9 @@ export const LessonCard = ({ description, done, onOpen, children }: LessonCardPr
       onClick={onOpen}
     >
       {children}
-      <span className="col-span-full text-[13px] text-mut empty:hidden">{description}</span>
+      <span className="col-span-full text-sm text-mut empty:hidden">{description}</span>
       {done && (
-        <span className="inline-flex items-center gap-1 text-[13px] text-good">
+        <span className="inline-flex items-center gap-1 text-sm text-good">
           <Check size={13} aria-hidden /> {done}
         </span>
       )}
@@ -45,7 +45,7 @@ const SolvedSteps = ({
   readonly record: LessonRecord;
   readonly count: number;
 }): ReactNode => (
-  <span className="order-last col-span-full text-[13px] text-mut">
+  <span className="order-last col-span-full text-sm text-mut">
     {learningMessages().stepsSolved(count - unsolvedSteps(record, count).length, count)}
   </span>
 );

@@ -50,7 +50,7 @@ function ListFooter(): ReactNode {
     setStatus((await copyLink(link)) ? taken : "");
   };
   return (
-    <Notice className="text-[0.9em] buttons:h-auto buttons:min-h-7 buttons:whitespace-normal">
+    <Notice className="text-smaller buttons:h-auto buttons:min-h-7 buttons:whitespace-normal">
       {(done.length > 0 || place !== null) && (
         <>
           <Button onClick={() => attempt(take, copy())}>

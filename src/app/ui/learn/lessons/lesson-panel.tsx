@@ -49,7 +49,7 @@ const PreparingCard = (): ReactNode => (
   <FloatingCard
     as="p"
     className={clsx(
-      "pointer-events-none fixed top-1/4 left-1/2 z-5 hidden w-max -translate-x-1/2 px-4.5 py-2.5",
+      "pointer-events-none fixed top-1/4 left-1/2 z-note hidden w-max -translate-x-1/2 px-4.5 py-2.5",
       "transition-opacity delay-200 duration-0 in-data-preparing:block min-[900px]:left-[62%] starting:opacity-0",
     )}
     aria-hidden

@@ -137,7 +137,7 @@ export function StepNavigation({ state }: Props): ReactNode {
     else attempt(skip, toStep(step + 1));
   };
   return (
-    <div className="-mx-2 mt-auto -mb-1.5 flex flex-wrap justify-between text-[0.8em] buttons:gap-0.5 buttons:px-0.5">
+    <div className="-mx-2 mt-auto -mb-1.5 flex flex-wrap justify-between text-smallest buttons:gap-0.5 buttons:px-0.5">
       <Button tone="plain" disabled={step === 0} onClick={() => attempt(before, toStep(step - 1))}>
         <ChevronLeft size="1.1em" aria-hidden /> {before}
       </Button>

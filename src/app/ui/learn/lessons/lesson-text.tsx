@@ -41,7 +41,7 @@ const commands = (code: string): ReactNode => (
       >
         <CodeBlock code={command} />
         <Button
-          className="absolute right-0.75 bottom-0.75 h-6 px-[0.5em] text-[0.8em] present:bottom-0.5"
+          className="absolute right-0.75 bottom-0.75 h-6 px-[0.5em] text-smallest present:bottom-0.5"
           aria-description={command}
           onClick={() => typeIt(command)}
         >

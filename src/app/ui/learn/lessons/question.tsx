@@ -78,7 +78,7 @@ export function Guess({ question, state }: GuessProps): ReactNode {
       <div>
         {text}
         {chosen && (
-          <div className="font-[640]">
+          <div className="font-semibold">
             <LessonText text={chosen.text} />
           </div>
         )}

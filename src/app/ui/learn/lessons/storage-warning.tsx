@@ -8,7 +8,7 @@ export function StorageWarning({ isHomework = false }: { readonly isHomework?: b
   const message = useStorageMessage(useProgress(({ fault }) => fault));
   if (!message) return null;
   return (
-    <p role="alert" className="rounded-lg border border-bad px-3 py-2" data-progress-not-stored>
+    <p role="alert" className="rounded-md border border-bad px-3 py-2" data-progress-not-stored>
       {message} {isHomework && learningMessages().assignment.saveBeforeClosing}
     </p>
   );

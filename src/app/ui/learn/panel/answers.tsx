@@ -22,9 +22,9 @@ interface AnswersProps {
 }
 
 const LIST = "grid min-w-0 grid-cols-1 gap-[0.4em] present:gap-[0.3em]";
-const QUESTION = "text-[1.25em]/[1.3] font-[640] phone:text-[1.06em] present:text-[1.1em]";
+const QUESTION = "text-larger/[1.3] font-semibold phone:text-[1em] present:text-larger";
 const ROW =
-  "relative flex gap-[0.6em] rounded-[0.55em] border px-[0.7em] py-[0.4em] low:py-1 present:py-[0.25em]";
+  "relative flex gap-[0.6em] rounded-em-md border px-[0.7em] py-[0.4em] low:py-1 present:py-[0.25em]";
 
 interface ChoicesProps extends AnswersProps, ComponentProps<"fieldset"> {
   readonly onChoose?: (index: number) => void;
@@ -96,7 +96,7 @@ function MarkedAnswer(
       <Icon size="1em" className={clsx("h-lh flex-none text-(--mark)", !mark && "invisible")} aria-hidden />
       <span className="flex min-w-0 flex-1 flex-wrap items-baseline justify-between gap-x-2">
         <span className="min-w-0">{content}</span>
-        {mark && <b className="ml-auto text-[0.875em] font-semibold text-(--mark)">{marks[mark]}</b>}
+        {mark && <b className="ml-auto text-smaller font-semibold text-(--mark)">{marks[mark]}</b>}
       </span>
       {tally && <Votes counts={tally} of={index} />}
     </li>

@@ -45,8 +45,8 @@ function Head({ place, back, tools, close, title, titleLang, progress }: HeadPro
     >
       <div
         className={clsx(
-          "flex min-h-7 items-center gap-1 text-[0.875em] text-mut",
-          "phone:-mb-3 present:text-[0.8em]",
+          "flex min-h-7 items-center gap-1 text-smaller text-mut",
+          "phone:-mb-3 present:text-smallest",
         )}
       >
         {back ? (
@@ -81,7 +81,7 @@ function Head({ place, back, tools, close, title, titleLang, progress }: HeadPro
         id="panel-title"
         tabIndex={-1}
         lang={titleLang}
-        className="text-[1.25em]/tight font-[640] wrap-anywhere phone:text-[1.06em] present:text-[1.1em]"
+        className="text-larger/tight font-semibold wrap-anywhere phone:text-[1em] present:text-larger"
       >
         {title}
       </h2>

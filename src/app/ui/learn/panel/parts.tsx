@@ -6,12 +6,12 @@ import { Button } from "../../core/components/button";
 type ButtonProps = Omit<ComponentProps<typeof Button>, "tone">;
 
 const FOOT_BUTTON =
-  "h-auto min-h-[2.4em] rounded-[0.55em] text-[0.94em]/tight phone:min-h-11 present:min-h-[2em]";
+  "h-auto min-h-[2.4em] rounded-em-md text-smaller/tight phone:min-h-11 present:min-h-[2em]";
 
 export const QuietButton = ({ className, ...rest }: ButtonProps): ReactNode => (
   <Button
     tone="plain"
-    className={clsx(FOOT_BUTTON, "px-[0.5em] font-[560] text-ink first:-ml-[0.5em]", className)}
+    className={clsx(FOOT_BUTTON, "px-[0.5em] font-semibold text-ink first:-ml-[0.5em]", className)}
     {...rest}
   />
 );
@@ -28,7 +28,7 @@ export const MainButton = ({ className, onClick, ...rest }: ButtonProps): ReactN
 
 /** A line of text above the foot's buttons. */
 export const FootNote = ({ className, ...rest }: ComponentProps<"p">): ReactNode => (
-  <p className={clsx("basis-full pb-1 text-[0.875em] phone:pb-0", className)} {...rest} />
+  <p className={clsx("basis-full pb-1 text-smaller phone:pb-0", className)} {...rest} />
 );
 
 interface SectionProps extends ComponentProps<"section"> {
@@ -38,7 +38,7 @@ interface SectionProps extends ComponentProps<"section"> {
 /** A part of the body below a small label, such as "Why". */
 export const Section = ({ label, className, children, ...rest }: SectionProps): ReactNode => (
   <section className={clsx("grid grid-cols-1 gap-[0.3em] present:gap-[0.15em]", className)} {...rest}>
-    <h3 className="text-[0.875em]/tight font-semibold text-mut">{label}</h3>
+    <h3 className="text-smaller/tight font-semibold text-mut">{label}</h3>
     {children}
   </section>
 );
@@ -47,7 +47,7 @@ export const Section = ({ label, className, children, ...rest }: SectionProps): 
 export const Notice = ({ className, ...rest }: ComponentProps<"div">): ReactNode => (
   <div
     className={clsx(
-      "grid grid-cols-1 gap-2 rounded-[0.55em] border border-line2 px-[0.75em] py-[0.55em] wrap-anywhere",
+      "grid grid-cols-1 gap-2 rounded-em-md border border-line2 px-[0.75em] py-[0.55em] wrap-anywhere",
       "*:[.btn]:justify-self-start",
       className,
     )}
@@ -74,7 +74,7 @@ export const Progress = ({ label, steps }: ProgressProps): ReactNode => (
       <button
         key={i}
         type="button"
-        className="group flex h-6 min-w-0 flex-1 items-center rounded -outline-offset-2"
+        className="group flex h-6 min-w-0 flex-1 items-center rounded-sm -outline-offset-2"
         data-state={step.isCurrent ? "now" : step.isDone ? "done" : "later"}
         aria-current={step.isCurrent ? "step" : undefined}
         aria-label={step.label}

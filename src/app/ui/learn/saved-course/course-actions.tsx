@@ -47,7 +47,7 @@ export function DeleteProgress(): ReactNode {
           title={words.clear}
           question={words.confirmClear}
           onClose={() => setState(undefined)}
-          className="top-[12%] flex max-h-[80%] w-[540px] flex-col gap-3 p-6 text-[15px] phone:p-4"
+          className="top-[12%] flex max-h-[80%] w-[540px] flex-col gap-3 p-6 text-md phone:p-4"
         >
           <SaveCourse />
           <div className="flex flex-wrap justify-end gap-2">

@@ -38,7 +38,7 @@ function RowText({ result }: { readonly result: SearchResult }): ReactNode {
         <span translate="no" className="mono truncate">
           {result.label}
         </span>
-        <span className="text-[11px] text-dim">{result.note}</span>
+        <span className="text-xs text-dim">{result.note}</span>
       </>
     );
   const { label, action, context } = result;
@@ -124,11 +124,11 @@ export function CommandPalette(): ReactNode {
       overlayClassName={DIALOG_OVERLAY}
       contentClassName={clsx(
         FLOATING_CARD,
-        "fixed left-1/2 top-[12vh] z-50 w-max max-w-[94vw] -translate-x-1/2 overflow-hidden",
+        "fixed left-1/2 top-[12vh] z-dialog w-max max-w-[94vw] -translate-x-1/2 overflow-hidden",
       )}
     >
       <Command.Input
-        className="h-11 w-full border-b border-line px-4 text-[14px] font-medium outline-none"
+        className="h-11 w-full border-b border-line px-4 text-md font-medium outline-none"
         placeholder={words.placeholder}
         value={query}
         onValueChange={(typed) => {

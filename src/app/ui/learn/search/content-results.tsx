@@ -23,7 +23,7 @@ export const canOpen = ({ kind }: { readonly kind: string }): boolean =>
 /** A result's title, and below it the sentence that answers the query. */
 export function ResultText({ result }: { readonly result: ContentResult }): ReactNode {
   const words = searchMessages();
-  const quote = "col-span-full line-clamp-6 text-[13px] leading-[1.4] font-normal text-mut";
+  const quote = "col-span-full line-clamp-6 text-sm leading-[1.4] font-normal text-mut";
   if (result.kind === "term")
     return (
       <>
@@ -52,7 +52,7 @@ export function ResultText({ result }: { readonly result: ContentResult }): Reac
       <span className="font-semibold">
         {words[kind]}: <span lang={entry.lang}>{title}</span>
       </span>
-      <span className="text-[12px] whitespace-nowrap text-dim">
+      <span className="text-xs whitespace-nowrap text-dim">
         {passage && steps.length > 1 && words.step(passage.step + 1)}
       </span>
       <span className={quote} lang={passage?.isFromArticle ? undefined : entry.lang}>

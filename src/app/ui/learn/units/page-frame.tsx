@@ -14,10 +14,7 @@ export const showUnits = (): void => openLayer({ name: "course" });
 export const takeFocus = (element: HTMLElement | null): void => element?.focus({ preventScroll: true });
 
 export const PageButton = ({ className, ...rest }: ComponentProps<typeof Button>): ReactNode => (
-  <Button
-    className={clsx("h-auto! min-h-10 px-4! py-1! text-[16px]! whitespace-normal!", className)}
-    {...rest}
-  />
+  <Button className={clsx("h-auto! min-h-10 px-4! py-1! text-lg! whitespace-normal!", className)} {...rest} />
 );
 
 export const BackToUnits = (): ReactNode => (
@@ -59,7 +56,7 @@ export function PageFrame(props: Props): ReactNode {
           <header className="flex flex-wrap items-center gap-x-3 gap-y-2">
             <div className="min-w-0 flex-1">
               {back}
-              <Dialog.Title className="text-[30px]/tight font-bold tracking-tight max-sm:text-[24px] low:text-[20px]">
+              <Dialog.Title className="text-[30px]/tight font-bold tracking-tight max-sm:text-xl low:text-xl">
                 {title}
               </Dialog.Title>
             </div>

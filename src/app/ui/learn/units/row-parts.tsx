@@ -35,7 +35,7 @@ export function PartButton({ kind, isDone, isNext, className, children, ...rest 
     <button
       type="button"
       className={clsx(
-        "grid cursor-pointer grid-cols-[auto_1fr] content-center items-center gap-x-2 rounded-xl border-2 bg-card",
+        "grid cursor-pointer grid-cols-[auto_1fr] content-center items-center gap-x-2 rounded-lg border-2 bg-card",
         "px-2.5 py-2.5 text-left shadow-(--shadow)",
         isNext ? "border-ink" : "border-transparent hover:border-line2",
         className,
@@ -46,7 +46,7 @@ export function PartButton({ kind, isDone, isNext, className, children, ...rest 
       {...rest}
     >
       <Icon size={19} className={isDone ? "text-good" : "text-mut"} aria-hidden />
-      <strong className="text-[16px] font-semibold">{courseMessages().kinds[kind]}</strong>{" "}
+      <strong className="text-lg font-semibold">{courseMessages().kinds[kind]}</strong>{" "}
       <span className={clsx("col-start-2 wrap-anywhere", isDone ? "text-good" : "text-mut")}>
         {children}
         {isDone && <span className="sr-only">, {courseMessages().done}</span>}
@@ -65,7 +65,7 @@ export function UnitHeading({ unit, note }: HeadingProps): ReactNode {
   const { title, about } = textsOfUnit(unit);
   return (
     <div className="col-span-full self-center px-2 py-1 xl:col-span-1">
-      <h3 id={`unit-${unit.id}`} className="flex text-[20px]/7 font-semibold">
+      <h3 id={`unit-${unit.id}`} className="flex text-xl/7 font-semibold">
         <span className="w-6 flex-none text-mut">{unit.number}</span> {title}
       </h3>
       <p className="pl-6 text-mut">{note || about}</p>

@@ -18,7 +18,7 @@ import { isOneFile } from "../../core/navigation/page-source";
 const COPIED_MS = 2000;
 
 const LINE =
-  "mono min-w-0 flex-1 rounded-md border border-line2 bg-bg px-2 py-1.5 text-[11.5px] break-all select-all";
+  "mono min-w-0 flex-1 rounded-md border border-line2 bg-bg px-2 py-1.5 text-xs break-all select-all";
 
 /** A line to paste into a shell. */
 function Line({ name, line }: { readonly name: string; readonly line: string }): ReactNode {
@@ -67,7 +67,7 @@ function Connection({ bridge }: { readonly bridge: BridgeState }): ReactNode {
   const { words, tone } = stateOf(bridge);
   return (
     <div className="grid gap-3">
-      <p role="status" className="m-0 flex gap-2 text-[12.5px] leading-snug">
+      <p role="status" className="m-0 flex gap-2 text-sm leading-snug">
         <span className={`mt-[5px] size-2 flex-none rounded-full ${tone}`} aria-hidden />
         {words}
       </p>
@@ -75,7 +75,7 @@ function Connection({ bridge }: { readonly bridge: BridgeState }): ReactNode {
         <>
           <Line name={menuMessages().connect.sh} line={bridge.commands.sh} />
           <Line name={menuMessages().connect.powershell} line={bridge.commands.powershell} />
-          <p className="m-0 text-[11.5px] leading-snug text-dim">{menuMessages().connect.hint}</p>
+          <p className="m-0 text-xs leading-snug text-dim">{menuMessages().connect.hint}</p>
         </>
       )}
     </div>
@@ -94,7 +94,7 @@ export function ConnectDialog(): ReactNode {
   return (
     <PanelDialog title={text.connect.use} anchor={anchor} onClose={() => closeLayer("connect")}>
       <div className="mb-2 grid justify-items-start gap-2">
-        <p className="m-0 text-[12.5px] leading-snug">{words.builtIn}</p>
+        <p className="m-0 text-sm leading-snug">{words.builtIn}</p>
         <Button tone="primary" className="mb-3" onClick={openTerminal}>
           {words.openTerminal}
         </Button>

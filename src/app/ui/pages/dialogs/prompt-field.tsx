@@ -59,7 +59,7 @@ export function PromptField({
                 <span translate="no" className="mono">
                   {choice.value}
                 </span>
-                <span className="text-[12px] text-mut">{choice.note}</span>
+                <span className="text-xs text-mut">{choice.note}</span>
               </button>
             </li>
           ))}

@@ -10,7 +10,7 @@ export function ConsolePage(views: ComponentProps<typeof Console>): ReactNode {
   return (
     <>
       <Console {...views} />
-      <div className="fixed right-0 bottom-16 z-50 w-80">
+      <div className="fixed right-0 bottom-16 z-dialog w-80">
         <Toasts />
       </div>
     </>

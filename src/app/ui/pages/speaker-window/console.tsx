@@ -145,7 +145,7 @@ function Waiting(): ReactNode {
   const hint = elsewhere ? ledHint : readKey() === undefined ? waitingHint : waitingElsewhere;
   return (
     <main className="teacher-console items-center justify-center gap-[0.6em] p-[1em] text-center text-mut">
-      <h1 className="text-[1.5em] font-[640] text-ink">{title}</h1>
+      <h1 className="text-largest font-semibold text-ink">{title}</h1>
       <p role="status">
         {isRefused ? consoleMessages().wrongKey : seeking ? seeks : elsewhere ? led : waiting}
       </p>
@@ -176,7 +176,7 @@ function SlidePreview({ renderSlide }: Pick<ConsoleProps, "renderSlide">): React
   return (
     <figure
       className={clsx(
-        "relative isolate flex flex-none flex-col overflow-hidden rounded-[9px] border border-line",
+        "relative isolate flex flex-none flex-col overflow-hidden rounded-md border border-line",
         isPreview ? "aspect-video" : "h-160",
       )}
       aria-label={consoleMessages().picture}
@@ -186,7 +186,7 @@ function SlidePreview({ renderSlide }: Pick<ConsoleProps, "renderSlide">): React
       {isStarting && (
         <p
           role="status"
-          className="absolute inset-0 z-50 grid place-content-center bg-bg p-[1em] text-center text-mut"
+          className="absolute inset-0 z-dialog grid place-content-center bg-bg p-[1em] text-center text-mut"
         >
           {consoleMessages().interrupted}
         </p>

@@ -18,7 +18,7 @@ export function NextStep(): ReactNode {
         {next?.isNewSlide && next.title !== next.sentence && (
           <h3 className="font-bold">{withCodeSpans(next.title)}</h3>
         )}
-        <p className="text-[1.15em]">{next ? withCodeSpans(short(next.sentence)) : deckEnd}</p>
+        <p className="text-larger">{next ? withCodeSpans(short(next.sentence)) : deckEnd}</p>
         {next && <small>{withCodeSpans(short(next.more))}</small>}
       </div>
     </Section>

@@ -17,7 +17,7 @@ export function Section({ title, className, children }: SectionProps): ReactNode
       className={clsx("grid flex-none gap-[0.5em] p-[0.9em] pt-[0.7em]", className)}
       aria-labelledby={id}
     >
-      <h2 id={id} className="text-[0.72em] font-[640] tracking-wider text-dim uppercase">
+      <h2 id={id} className="text-smallest font-semibold tracking-wider text-dim uppercase">
         {title}
       </h2>
       {children}

@@ -21,7 +21,7 @@ const MAX_DEPTH = 6;
 
 const Row = styled(
   "button",
-  "story-row grid min-h-6 w-full grid-cols-[62px_1fr] gap-2.5 rounded-[5px] px-1 py-0.5 text-left hover:bg-card2",
+  "story-row grid min-h-6 w-full grid-cols-[62px_1fr] gap-2.5 rounded-sm px-1 py-0.5 text-left hover:bg-card2",
   "aria-[current]:bg-card2 data-[ahead=true]:opacity-45 [&_em]:text-gold [&_em]:not-italic",
 );
 
@@ -104,7 +104,7 @@ export function StoryList(): ReactNode {
               type="button"
               className={clsx(
                 caption.weight === 0 ? "text-mut" : "text-ink",
-                caption.weight === 2 && "font-[560]",
+                caption.weight === 2 && "font-semibold",
               )}
               // A click must not take the focus, so that Space still toggles playback.
               onMouseDown={(event) => event.preventDefault()}

@@ -29,7 +29,7 @@ export function DraftNotes(): ReactNode {
           key={draft.id}
           role="group"
           aria-label={draft.name}
-          className="flex flex-wrap items-center gap-x-2.5 px-4 py-1 text-[12.5px] text-mut wrap-anywhere"
+          className="flex flex-wrap items-center gap-x-2.5 px-4 py-1 text-sm text-mut wrap-anywhere"
         >
           {dockMessages().editor.unsaved(draft.name)}
           <Button onClick={() => reopen(draft)}>{dockMessages().editor.reopen}</Button>

@@ -39,7 +39,7 @@ function DraftOffer({
   return (
     <div
       role="status"
-      className="flex flex-none flex-wrap items-center gap-x-2.5 border-b border-line px-4 py-1 text-[12.5px]"
+      className="flex flex-none flex-wrap items-center gap-x-2.5 border-b border-line px-4 py-1 text-sm"
     >
       {draftMessages().offer(time)}
       <Button onClick={restore}>{draftMessages().restore}</Button>
@@ -80,7 +80,7 @@ function OpenEditor({
   if (right === null) return null;
   return createPortal(
     <section
-      className="editor flex h-full text-[13px] in-data-present:text-[18px] flex-col border-l border-line bg-bg2"
+      className="editor flex h-full text-sm in-data-present:text-lg flex-col border-l border-line bg-bg2"
       hidden={!shown}
       aria-label={label}
     >
@@ -88,7 +88,7 @@ function OpenEditor({
         <span translate="no" className="mono truncate">
           {editing.name}
         </span>
-        {changed && <span className="text-[11.5px] text-gold">{dockMessages().editor.changed}</span>}
+        {changed && <span className="text-xs text-gold">{dockMessages().editor.changed}</span>}
         <span className="ml-auto" />
         <Button tone="primary" title={dockMessages().editor.saveKeys} onClick={() => session?.save()}>
           {dockMessages().editor.save}
@@ -114,7 +114,7 @@ function OpenEditor({
         />
       )}
       {/* Show the keys, since the editor is launched as vi but has other bindings. */}
-      <p className="border-t border-line px-4 py-[5px] text-[12px] text-mut [@media(hover:none)]:hidden">
+      <p className="border-t border-line px-4 py-[5px] text-xs text-mut [@media(hover:none)]:hidden">
         {dockMessages().editor.saveKeys} · {dockMessages().editor.close}
       </p>
     </section>,

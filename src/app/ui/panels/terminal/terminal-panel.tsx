@@ -26,7 +26,7 @@ const EditorPanel = lazy(() => import("./editor-panel").then((m) => ({ default: 
 /** Overlays the screen so that lines do not shift, and appears only after a delay. */
 const DelayedNote = styled(
   FloatingCard,
-  "flex flex-none items-center gap-2.5 py-1 text-[12.5px] text-mut",
+  "flex flex-none items-center gap-2.5 py-1 text-sm text-mut",
   "absolute right-6.5 bottom-2.5 animate-[late_0s_0.6s_both] pr-1.5 pl-3",
 );
 
@@ -57,7 +57,7 @@ function MoreRows(): ReactNode {
     count > 0 && (
       <Button
         tone="primary"
-        className="absolute right-6.5 bottom-1 z-10 h-[1.6em]! text-[length:max(14px,2.5vh)]!"
+        className="absolute right-6.5 bottom-1 z-float h-[1.6em]! text-[length:max(14px,2.5vh)]!"
         title={nextLines}
         aria-keyshortcuts="Space ArrowDown"
         data-more-lines

@@ -48,7 +48,7 @@ function Line({ hint, line }: { readonly hint: string; readonly line: string }):
   return (
     <Card className="mt-[1em] flex flex-wrap items-center gap-[0.5em_1em] px-[1em] py-[0.7em]" data-ci-line>
       <p className="basis-full">{hint}</p>
-      <code className="flex-[1_1_18em] text-[0.9em] wrap-anywhere">{line}</code>
+      <code className="flex-[1_1_18em] text-smaller wrap-anywhere">{line}</code>
       <Button onClick={() => attempt(words.copy, copy())}>{words.copy}</Button>
     </Card>
   );

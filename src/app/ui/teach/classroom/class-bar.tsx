@@ -31,8 +31,8 @@ export function ClassWarning(): ReactNode {
       {isStarting && (
         <p
           className={clsx(
-            "fixed top-2 left-1/2 z-60 w-max max-w-[90vw] -translate-x-1/2",
-            "rounded-full border border-line bg-acting px-3.5 py-1.5 text-[14px]",
+            "fixed top-2 left-1/2 z-top w-max max-w-[90vw] -translate-x-1/2",
+            "rounded-full border border-line bg-acting px-3.5 py-1.5 text-md",
           )}
         >
           {labels.starting}
@@ -42,7 +42,7 @@ export function ClassWarning(): ReactNode {
         <p
           className={clsx(
             "flex items-center justify-center gap-3 border-b border-line",
-            "bg-acting px-3.5 py-1.5 text-[14px]",
+            "bg-acting px-3.5 py-1.5 text-md",
           )}
         >
           <span>
@@ -67,14 +67,12 @@ export function ClassBar({ health, buttons }: ClassBarProps): ReactNode {
   return (
     <header
       className={clsx(
-        "relative z-30 flex h-11 flex-none items-center gap-2.5 border-b border-line",
+        "relative z-bar flex h-11 flex-none items-center gap-2.5 border-b border-line",
         "bg-bg2 px-3.5 phone:h-12.5 [&>svg]:flex-none",
       )}
     >
       <Logo />
-      <h1
-        className={clsx("mr-auto text-[15px] font-semibold", alone && "text-gold phone:w-0 phone:truncate")}
-      >
+      <h1 className={clsx("mr-auto text-md font-semibold", alone && "text-gold phone:w-0 phone:truncate")}>
         <span role="status">
           {alone ? labels.alone : isWaiting ? labels.waitsForTeacher : labels.following}
         </span>

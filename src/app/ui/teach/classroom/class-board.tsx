@@ -155,7 +155,7 @@ export function ClassBoard({ board, goals, alone = false }: BoardProps): ReactNo
       data-hidden={hidden}
     >
       <header ref={flags} className="flex min-h-7 items-center justify-between">
-        <h2 className="text-[1.25em]/tight font-[640]">{board.lesson}</h2>
+        <h2 className="text-larger/tight font-semibold">{board.lesson}</h2>
         <Button
           icon
           tone="plain"

@@ -36,7 +36,7 @@ export function Invitation({ address, code }: Pick<ClassOffer, "address" | "code
       <Dialog.Portal>
         <Dialog.Content
           className={clsx(
-            "fixed inset-0 z-70 grid grid-rows-[auto_minmax(0,1fr)_auto_auto_auto] justify-items-center gap-[2vh]",
+            "fixed inset-0 z-top grid grid-rows-[auto_minmax(0,1fr)_auto_auto_auto] justify-items-center gap-[2vh]",
             "bg-bg px-[4vw] py-[3vh] text-center",
           )}
           aria-describedby={undefined}
@@ -46,21 +46,21 @@ export function Invitation({ address, code }: Pick<ClassOffer, "address" | "code
             (event.currentTarget as HTMLElement | null)?.focus();
           }}
         >
-          <Dialog.Title className="text-[clamp(20px,5vh,64px)]/[1.2] font-[640] tracking-[-0.02em]">
+          <Dialog.Title className="text-[clamp(20px,5vh,64px)]/[1.2] font-semibold tracking-[-0.02em]">
             {join}
           </Dialog.Title>
           <QrCode text={address} />
           {/* As large as fits on one line. */}
           <p
             translate="no"
-            className="mono text-[min(10vh,92vw/var(--letters)/0.62)]/[1.1] font-[650] whitespace-nowrap"
+            className="mono text-[min(10vh,92vw/var(--letters)/0.62)]/[1.1] font-semibold whitespace-nowrap"
             style={styleVars({ "--letters": typed.length })}
           >
             {typed}
           </p>
           <p className="text-[min(8vh,8vw)]/[1.1]">
             <span className="text-mut">{codeLabel}</span>{" "}
-            <b translate="no" className="mono font-[650] whitespace-nowrap">
+            <b translate="no" className="mono font-semibold whitespace-nowrap">
               {code}
             </b>
           </p>

@@ -24,8 +24,8 @@ const Sheet = ({ title, hint, children }: SheetProps): ReactNode => (
   >
     <Logo />
     <div role="status">
-      <h1 className="mb-2 text-[clamp(22px,3vw,34px)] font-[640] text-balance">{title}</h1>
-      <p className="mx-auto max-w-[34em] text-[16px]/normal text-pretty text-mut">{hint}</p>
+      <h1 className="mb-2 text-[clamp(22px,3vw,34px)] font-semibold text-balance">{title}</h1>
+      <p className="mx-auto max-w-[34em] text-lg/normal text-pretty text-mut">{hint}</p>
     </div>
     {children}
   </main>
@@ -49,7 +49,7 @@ export function CodeForm(): ReactNode {
   return (
     <Sheet title={title} hint={hint}>
       <form
-        className="grid w-64 gap-3 text-left text-[16px] [&_[role=alert]]:text-[14px]"
+        className="grid w-64 gap-3 text-left text-lg [&_[role=alert]]:text-md"
         onSubmit={(event) => {
           event.preventDefault();
           void enterCode(code);
@@ -57,7 +57,7 @@ export function CodeForm(): ReactNode {
       >
         <Field label={label} layout="stacked" error={error && errors[error]}>
           <Input
-            className="h-12! text-center text-[24px]!"
+            className="h-12! text-center text-xl!"
             value={code}
             onChange={({ target }) => setCode(target.value)}
             // oxlint-disable-next-line jsx-a11y/no-autofocus -- the code is all that this page asks for.
@@ -67,7 +67,7 @@ export function CodeForm(): ReactNode {
             required
           />
         </Field>
-        <Button type="submit" tone="primary" className="h-11! justify-center text-[16px]!">
+        <Button type="submit" tone="primary" className="h-11! justify-center text-lg!">
           {join}
         </Button>
       </form>

@@ -163,7 +163,7 @@ export function DeckPanel(): ReactNode {
     <section
       ref={panel}
       className={clsx(
-        "z-24 flex min-h-0 flex-none flex-col overflow-auto bg-bg2 text-[13px] outline-none",
+        "z-panel flex min-h-0 flex-none flex-col overflow-auto bg-bg2 text-sm outline-none",
         "border-line",
         isNarrow ? "order-first w-full border-b" : "w-[min(50%,900px)] border-l",
         isNarrow && pane !== "stage" && "absolute inset-0",
@@ -174,7 +174,7 @@ export function DeckPanel(): ReactNode {
       data-covers={(isNarrow && pane !== "stage") || undefined}
     >
       <header className="flex flex-none items-center gap-2.5 px-2.5 py-1.5">
-        <h2 id="deck-title" className="text-[14px] font-semibold">
+        <h2 id="deck-title" className="text-md font-semibold">
           {words.kinds.own}
         </h2>
         <DeckChoice />

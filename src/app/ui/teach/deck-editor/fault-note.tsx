@@ -38,7 +38,7 @@ export function FaultNote({ deck, slide, fault: { change, message }, isCurrent }
   const returnTo = (title: string): void =>
     void editDeck(deck.id, (text) => withSource(text, deck.slides.indexOf(slide), title));
   return (
-    <div className="grid gap-1 pr-1.5 pb-1 pl-7 text-[12px] wrap-anywhere">
+    <div className="grid gap-1 pr-1.5 pb-1 pl-7 text-xs wrap-anywhere">
       {cause && <p>{cause}</p>}
       {message && !isCurrent && <p className="text-(--bad-text) first-letter:uppercase">{message}</p>}
       {change?.kind === "replaced" && (

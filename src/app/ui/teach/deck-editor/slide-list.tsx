@@ -149,7 +149,7 @@ function SlideRow(props: RowProps): ReactNode {
       </button>
       {fault && <FaultNote deck={deck} slide={slide} fault={fault} isCurrent={isCurrent} />}
       <div className="flex flex-wrap items-center justify-end pr-1 pb-0.5 pl-7">
-        <span className="flex-1 text-[12px] whitespace-nowrap text-mut">
+        <span className="flex-1 text-xs whitespace-nowrap text-mut">
           {slide.isSkipped
             ? deckMessages().skipped
             : minutes !== undefined && words.planned(start, start + minutes)}

@@ -54,7 +54,7 @@ export function DeckBar({ children }: { readonly children?: ReactNode }): ReactN
       data-end={slide?.isEnd === true || undefined}
     >
       <h2
-        className={present ? "sr-only" : "min-w-0 flex-auto truncate text-[1.1em] font-semibold"}
+        className={present ? "sr-only" : "min-w-0 flex-auto truncate text-larger font-semibold"}
         aria-live="polite"
         aria-atomic
         title={title}

@@ -10,7 +10,7 @@ export function SlideNumberEntry(): ReactNode {
   return (
     shown !== "" &&
     createPortal(
-      <FloatingCard className="fixed top-3 right-3 z-60 p-3 text-[20px]" role="status">
+      <FloatingCard className="fixed top-3 right-3 z-top p-3 text-xl" role="status">
         {deckMessages().overview.jump(shown)}
       </FloatingCard>,
       document.body,

@@ -140,7 +140,7 @@ function Code({ html, placeholder }: CodeProps): ReactNode {
 }
 
 const HostField = (): ReactNode => (
-  <div className="grid grid-cols-1 content-start gap-2.5 rounded-lg bg-acting p-2.5 text-[12.5px]">
+  <div className="grid grid-cols-1 content-start gap-2.5 rounded-md bg-acting p-2.5 text-sm">
     <p>{embedMessages().needsHost}</p>
     <HostedPageField initial={hostedPage()} onEnter={hostedPageEntered} />
   </div>
@@ -208,7 +208,7 @@ export function EmbedDialog(): ReactNode {
           </Field>
           {needsHost && <HostField />}
         </div>
-        <div className="grid grid-cols-1 content-start gap-2.5 *:first:h-105 *:first:w-full *:first:rounded-2xl">
+        <div className="grid grid-cols-1 content-start gap-2.5 *:first:h-105 *:first:w-full *:first:rounded-lg">
           <Preview address={here + query} />
           <Code
             html={isComplete ? iframeHtml(page + query, title.trim() || words.defaultTitle) : undefined}

@@ -57,7 +57,7 @@ export function CurrentViewExport({ isMermaid }: { readonly isMermaid: boolean }
   };
   return (
     <>
-      <div className="min-h-30 flex-1 rounded-[10px] bg-bg p-3">
+      <div className="min-h-30 flex-1 rounded-lg bg-bg p-3">
         {typeof content === "string" ? (
           <textarea
             readOnly

@@ -142,9 +142,9 @@ export function Steps({ source, format, theme, contents, onClose }: StepsProps):
   const pending = isRendering ? Math.max(0, (count ?? slides.length + 1) - slides.length) : 0;
   return (
     <>
-      <div className="min-h-30 flex-1 overflow-auto rounded-[10px] bg-bg p-3">
+      <div className="min-h-30 flex-1 overflow-auto rounded-lg bg-bg p-3">
         {error !== undefined && (
-          <p role="alert" className="px-3 py-6 text-center text-[15px]">
+          <p role="alert" className="px-3 py-6 text-center text-md">
             {error}
           </p>
         )}

@@ -168,14 +168,14 @@ export function AssignForm({ playing, saveFile }: AssignProps): ReactNode {
   return (
     <>
       <p className="text-mut">{words.assignHint}</p>
-      <div className="min-h-28 flex-1! overflow-auto rounded-lg border border-line px-3 py-1">
+      <div className="min-h-28 flex-1! overflow-auto rounded-md border border-line px-3 py-1">
         <UnitBoxes className={GROUP} />
         <fieldset className={GROUP}>
           <legend className="py-1 font-semibold">{labMessages().labs}</legend>
           {LABS.map(({ id }) => (
             <div key={id}>
               <ItemBox item={itemOfLab(id)} title={labTitle(id)} minutes={labs.get(id)?.lab.minutes} />
-              <p className="pb-2 pl-7 text-[13px] text-mut">{labs.get(id)?.lab.subject}</p>
+              <p className="pb-2 pl-7 text-sm text-mut">{labs.get(id)?.lab.subject}</p>
             </div>
           ))}
           {ownLabs.map(({ key, lab }) => (

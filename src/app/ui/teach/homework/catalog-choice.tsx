@@ -52,7 +52,7 @@ export function CatalogChoice({ id }: { readonly id: string }): ReactNode {
       </p>
     );
   return (
-    <section className="grid gap-2 rounded-lg border border-line px-3 py-2 wrap-anywhere">
+    <section className="grid gap-2 rounded-md border border-line px-3 py-2 wrap-anywhere">
       <p role="status">{homeworkIncidentMessages().needsFile}</p>
       <CatalogLinkField id={id} />
       {[...kept, ...dropped.filter(({ key }) => key === id)].map(offer)}

@@ -35,7 +35,7 @@ export function HomeworkDialog({ files, aboveResults, playing, saveFile }: Props
           <Tab value="results">{words.results}</Tab>
         </TabList>
         {labProblem && (
-          <p role="alert" className="mt-3 rounded-lg border border-bad px-3 py-2 wrap-anywhere">
+          <p role="alert" className="mt-3 rounded-md border border-bad px-3 py-2 wrap-anywhere">
             <b className="font-medium">{labProblem.path}:</b> {problemText(labProblem)}
           </p>
         )}

@@ -37,7 +37,7 @@ const COLORS: Partial<Record<Repair["state"], string>> = {
   unverifiable: "text-gold",
 };
 
-const NOTE = "block text-[13px] text-mut wrap-anywhere";
+const NOTE = "block text-sm text-mut wrap-anywhere";
 
 const repairCell = ({ state, reason }: Repair): ReactNode => (
   <div data-verdict={state === "open" || state === "excluded" ? "untested" : state}>

@@ -106,8 +106,8 @@ function DroppedLabs({ id }: { readonly id: string }): ReactNode {
 function MissingLab({ id, kept }: { readonly id: string; readonly kept: LoadedLab | null }): ReactNode {
   const words = homeworkLabMessages();
   return (
-    <section className="grid gap-2 rounded-lg border border-line px-3 py-2 wrap-anywhere">
-      <h3 className="text-[16px] font-semibold">{titlesOf([itemOfLab(id)])}</h3>
+    <section className="grid gap-2 rounded-md border border-line px-3 py-2 wrap-anywhere">
+      <h3 className="text-lg font-semibold">{titlesOf([itemOfLab(id)])}</h3>
       <p role="status">{findLab(id) ? words.notLoaded : words.needsFile}</p>
       {!findLab(id) && <LinkField id={id} />}
       {kept && <LabOffer loaded={kept} isKept />}

@@ -33,7 +33,7 @@ function Remarks({ lab, row }: RowProps): ReactNode {
   const color = useTestQueue((tests) =>
     rowStateOf(tests, lab, row).error === undefined ? "text-mut" : "text-bad",
   );
-  return remarks && <p className={`min-w-48 text-[13px] wrap-anywhere ${color}`}>{remarks}</p>;
+  return remarks && <p className={`min-w-48 text-sm wrap-anywhere ${color}`}>{remarks}</p>;
 }
 
 function Verdict({ lab, row, index }: RowProps & { readonly index: number }): ReactNode {

@@ -45,7 +45,7 @@ function TableSection({ of, table: { screen, file } }: SectionProps): ReactNode 
 }
 
 const Problems = ({ problems }: { readonly problems: readonly FileProblem[] }): ReactNode => (
-  <section role="alert" className="rounded-lg border border-bad px-3 py-2">
+  <section role="alert" className="rounded-md border border-bad px-3 py-2">
     <h3 className="font-semibold">
       {learningMessages().homework.problemsTitle(new Set(problems.map(({ path }) => path)).size)}
     </h3>

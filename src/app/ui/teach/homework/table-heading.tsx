@@ -23,7 +23,7 @@ export function TableHeading({ title, name, label, csvRows }: Props): ReactNode 
     );
   return (
     <div className="flex items-center justify-between gap-2">
-      <h3 className="min-w-0 text-[16px] font-semibold wrap-anywhere">{title}</h3>
+      <h3 className="min-w-0 text-lg font-semibold wrap-anywhere">{title}</h3>
       <Button className="flex-none" aria-description={title} onClick={() => attempt(words.csv, save())}>
         {label ?? words.csv}
       </Button>

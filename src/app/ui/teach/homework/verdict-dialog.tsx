@@ -26,12 +26,12 @@ function FileText({ text: content }: Pick<ManifestFile, "text">): ReactNode {
   const shown = lines.join("\n");
   return (
     <div
-      className="min-h-28 flex-1! overflow-auto rounded-lg border border-line px-3 py-2"
+      className="min-h-28 flex-1! overflow-auto rounded-md border border-line px-3 py-2"
       role="region"
       aria-label={homeworkLabMessages().fileText}
       tabIndex={0}
     >
-      <div className="mono flex gap-3 text-[13px]" translate="no">
+      <div className="mono flex gap-3 text-sm" translate="no">
         <pre className="text-right text-mut select-none" translate="no" aria-hidden>
           {lines.map((_, i) => i + 1).join("\n")}
         </pre>
@@ -121,7 +121,7 @@ export function VerdictDialog({ name, lab, attempt, result }: OpenedVerdict): Re
       {result.passed ? (
         <p className="text-good">{words.hasPassed}</p>
       ) : (
-        <p className={`rounded-lg border px-3 py-2 ${result.untested ? "border-gold" : "border-bad"}`}>
+        <p className={`rounded-md border px-3 py-2 ${result.untested ? "border-gold" : "border-bad"}`}>
           {taskMessage(lab, result)}
         </p>
       )}

@@ -113,7 +113,7 @@ export function DraftEditor(props: Props): ReactNode {
   return (
     <div
       ref={parent}
-      className="min-h-0 flex-1 overflow-hidden rounded-lg border border-line2"
+      className="min-h-0 flex-1 overflow-hidden rounded-md border border-line2"
       translate="no"
       data-replay-editor
     />

@@ -67,7 +67,7 @@ function Errors({ errors: [error], failure }: Replaying): ReactNode {
     <div role="alert" className="max-h-[25%] flex-none overflow-auto" tabIndex={message ? 0 : undefined}>
       {message && (
         <p
-          className="mt-[0.5em] flex gap-[0.4em] text-[0.9em] leading-tight"
+          className="mt-[0.5em] flex gap-[0.4em] text-smaller leading-tight"
           data-replay-error={error?.line ?? ""}
         >
           <CircleAlert aria-hidden size="1.2em" className="flex-none text-bad" />
@@ -81,12 +81,12 @@ function Errors({ errors: [error], failure }: Replaying): ReactNode {
 /** Covers the editor, which keeps the focus. A screen reader omits the line that keeps changing. */
 function Progress({ isRunning, progress }: Replaying): ReactNode {
   return (
-    <div role="status" className="pointer-events-none absolute inset-0 z-10 grid place-items-center">
+    <div role="status" className="pointer-events-none absolute inset-0 z-float grid place-items-center">
       {isRunning && (
         <div
           className={clsx(
-            "flex max-w-[90%] flex-col items-center gap-[0.4em] px-[1.5em] py-[1em] text-center text-[1.9em]",
-            "rounded-2xl border-2 border-gold bg-card shadow-2xl",
+            "flex max-w-[90%] flex-col items-center gap-[0.4em] px-[1.5em] py-[1em] text-center text-huge",
+            "rounded-lg border-2 border-gold bg-card shadow-2xl",
           )}
         >
           <LoaderCircle aria-hidden size="2em" className="text-gold motion-safe:animate-spin" />
@@ -138,18 +138,18 @@ function EditDialog({ edit }: { readonly edit: Edit }): ReactNode {
       <Progress {...state} />
       <Errors {...state} />
       <div className="mt-[0.6em] flex flex-none items-center gap-[0.5em]">
-        <p className="min-w-0 flex-1 truncate text-[0.9em] text-mut">
+        <p className="min-w-0 flex-1 truncate text-smaller text-mut">
           {changes === "" && words.hint}
           <b className="font-mono text-gold" translate="no">
             {changes}
           </b>
         </p>
-        <Button className="h-[2.2em] text-[0.85em]" onClick={close}>
+        <Button className="h-[2.2em] text-smaller" onClick={close}>
           {words.cancel}
         </Button>
         <Button
           tone="primary"
-          className="h-[2.2em] text-[0.85em] aria-disabled:opacity-50"
+          className="h-[2.2em] text-smaller aria-disabled:opacity-50"
           aria-disabled={state.isRunning}
           data-replay-play
           onClick={() => start(text)}

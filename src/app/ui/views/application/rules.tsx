@@ -18,9 +18,9 @@ function ShareBar({ share, percent }: ShareBarProps): ReactNode {
   const words = applicationMessages();
   return (
     <span className="flex items-center gap-[0.5em]" data-share={share && `${share.count}/${share.total}`}>
-      <span className="relative h-[0.8em] flex-1 rounded-[0.2em] bg-line forced-color-adjust-none">
+      <span className="relative h-[0.8em] flex-1 rounded-em-sm bg-line forced-color-adjust-none">
         <i
-          className="block h-full rounded-[0.2em] bg-ready"
+          className="block h-full rounded-em-sm bg-ready"
           style={{ width: `${share ? (100 * share.count) / share.total : 0}%` }}
         />
         <i

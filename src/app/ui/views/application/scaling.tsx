@@ -59,7 +59,7 @@ const Chart = ({ kind, title, value, note, className, children }: ChartProps): R
       )}
     >
       <b className="truncate text-ink">{title}</b>
-      <b className="text-[1.4em] leading-[1.1]">{value}</b>
+      <b className="text-largest leading-[1.1]">{value}</b>
       {note && <small>{note}</small>}
     </header>
     <div

@@ -45,7 +45,7 @@ export function InsideCaptionBar({
   return (
     <div className={clsx("band", className)}>
       {lines}
-      {tour && <StepDots {...tour} count={tour.steps.length} className="h-6 text-[1.3em]" />}
+      {tour && <StepDots {...tour} count={tour.steps.length} className="h-6 text-largest" />}
       {children}
       <Button icon label={frame.previous} disabled={!canGoBack} onClick={() => step(-1)}>
         ‹

@@ -23,7 +23,7 @@ export function EmptyLanes(): ReactNode {
     <Frame forms={FORMS} className="flex gap-[0.5em] px-[1em] pt-[0.5em]" aria-hidden>
       {lanes.map(([name, label]) => (
         <div key={name} className="flex min-w-0 flex-1 flex-col items-center">
-          <b className="flex max-w-full items-center gap-1 truncate rounded-lg bg-(--card2) px-2 py-1.5">
+          <b className="flex max-w-full items-center gap-1 truncate rounded-md bg-(--card2) px-2 py-1.5">
             <ComponentIcon name={name} /> {label}
           </b>
           <i className="w-0.5 flex-1 bg-(--line2)" />

@@ -45,7 +45,7 @@ function columnsOf(images: readonly SlideImage[], boxRatio: number): number {
 
 const picture = (image: SlideImage, description: string, className: string): ReactNode => (
   <img
-    className={clsx("rounded-[0.15em]", image.backdrop && BACKDROPS[image.backdrop], className)}
+    className={clsx("rounded-em-sm", image.backdrop && BACKDROPS[image.backdrop], className)}
     style={styleVars({ "--ratio": String(ratioOf(image)), "--width": `${image.width}px` })}
     src={image.url}
     alt={description}

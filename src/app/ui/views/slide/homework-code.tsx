@@ -87,7 +87,7 @@ export function LabAddress({ lab, hostedAt = publicPage(), classAt, classCode }:
 /** For the teacher. Like a slide's other controls, it appears when the pointer moves. */
 export function HomeworkHostField(): ReactNode {
   return (
-    <div className="mt-2 flex flex-wrap items-center gap-x-4 text-base text-mut" data-slide-controls>
+    <div className="mt-2 flex flex-wrap items-center gap-x-4 text-lg/normal text-mut" data-slide-controls>
       <p>{slideMessages().homework.needsHost}</p>
       <HostedPageField isInline onEnter={hostedPageEntered} />
     </div>

@@ -10,7 +10,7 @@ export function SlideChanges(): ReactNode {
   const list = changes.join(", ");
   return (
     <p
-      className="my-0.5 flex min-w-0 items-center gap-2 rounded-lg bg-acting px-[0.6em] py-[0.15em] text-[1.1em]/[1.15]"
+      className="my-0.5 flex min-w-0 items-center gap-2 rounded-md bg-acting px-[0.6em] py-[0.15em] text-larger/[1.15]"
       title={list}
       data-slide-changes
     >

@@ -116,7 +116,7 @@ function Panel({ kind, lines: allLines, isStacked, isLoading, screen, isTerminal
           className={
             scrolls
               ? "sticky left-0 mb-1 flex-none self-start"
-              : "absolute right-2 bottom-2 z-1 in-data-preview:hidden"
+              : "absolute right-2 bottom-2 z-raised in-data-preview:hidden"
           }
           data-picture-toggle={screen ?? "device"}
           onClick={() => codeViewChosen({ showsPicture: isFull })}

@@ -74,7 +74,7 @@ export function SlideFrame(props: SlideFrameProps): ReactNode {
                 {onOverview ? (
                   <button
                     type="button"
-                    className="-m-[0.5em] cursor-pointer rounded-[0.4em] p-[0.5em] hover:bg-card2 hover:text-ink"
+                    className="-m-[0.5em] cursor-pointer rounded-em-md p-[0.5em] hover:bg-card2 hover:text-ink"
                     title={slideMessages().overview}
                     aria-haspopup="dialog"
                     data-slide-number

@@ -29,7 +29,7 @@ function Squares({ want, have }: NonNullable<Row["count"]>): ReactNode {
       <i
         key={at}
         className={clsx(
-          "mr-[0.25em] inline-block size-[1em] rounded-[0.25em] border-2 align-[-0.15em]",
+          "mr-[0.25em] inline-block size-[1em] rounded-em-sm border-2 align-[-0.15em]",
           SQUARES[kind],
         )}
       />
@@ -39,7 +39,7 @@ function Squares({ want, have }: NonNullable<Row["count"]>): ReactNode {
 
 /** A step without a round keeps this height, so that the map stays in place. Beside a panel, the map needs it. */
 const PLACE =
-  "in-data-panels:hidden mx-4 mt-1 h-[3em] text-[0.8em] [grid-area:below] stacked:h-auto stacked:text-[0.9em]";
+  "in-data-panels:hidden mx-4 mt-1 h-[3em] text-smallest [grid-area:below] stacked:h-auto stacked:text-smaller";
 
 export function Card({ stop }: { readonly stop: Stop | undefined }): ReactNode {
   const short = withShortNames(useCluster(({ config }) => config));
@@ -57,7 +57,7 @@ export function Card({ stop }: { readonly stop: Stop | undefined }): ReactNode {
         "flex items-center justify-between gap-x-[1.4em] px-[0.7em] contain-inline-size stacked:flex-wrap stacked:py-1",
       )}
     >
-      <h3 className="flex-none font-[680] stacked:flex-1">
+      <h3 className="flex-none font-bold stacked:flex-1">
         <InlineIcon name={place?.component ?? "kubectl"} />
         {title}
       </h3>
@@ -66,7 +66,7 @@ export function Card({ stop }: { readonly stop: Stop | undefined }): ReactNode {
           <div key={label} className="flex min-w-0 items-center gap-[0.5em]">
             <dt className="flex-none">{insideMessages().tour.rows[label]}</dt>
             <dd
-              className="line-clamp-2 font-[620] wrap-anywhere stacked:line-clamp-4 stacked:whitespace-pre-line"
+              className="line-clamp-2 font-semibold wrap-anywhere stacked:line-clamp-4 stacked:whitespace-pre-line"
               title={short(value)}
             >
               {count && hasSquares && <Squares {...count} />}

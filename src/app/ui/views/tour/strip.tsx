@@ -64,14 +64,14 @@ export function Strip({ title, stops, index, hasMore, children }: StripProps): R
   return (
     <nav
       className={clsx(
-        "tour-strip z-6 flex h-(--header-height) items-center gap-[0.6em] bg-bg px-4",
+        "tour-strip z-note flex h-(--header-height) items-center gap-[0.6em] bg-bg px-4",
         "text-[max(14px,0.72em)] whitespace-nowrap contain-inline-size",
         "[grid-area:status/status/switch/switch] stacked:h-auto stacked:px-2 stacked:py-0.5",
       )}
       aria-label={title}
     >
       <h2
-        className="max-w-max flex-[1_0_8em] truncate font-[660] not-in-data-[fit=all]:sr-only stacked:hidden"
+        className="max-w-max flex-[1_0_8em] truncate font-bold not-in-data-[fit=all]:sr-only stacked:hidden"
         title={title}
       >
         {title}

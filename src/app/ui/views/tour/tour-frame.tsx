@@ -6,34 +6,34 @@ import { trackAt } from "../../core/playback/tracks";
 import { leaveInside } from "../../core/navigation/inside";
 
 const FRAME = clsx(
-  "tour contents text-[clamp(17px,1.5vw,34px)] leading-tight in-data-edits-deck:text-[15px]",
-  "present:text-[clamp(20px,1.75vw,40px)] stacked:text-[15px]",
-  "buttons:h-[1.8em] buttons:flex-none buttons:rounded-[0.5em] buttons:border-transparent",
+  "tour contents text-[clamp(17px,1.5vw,34px)] leading-tight in-data-edits-deck:text-md",
+  "present:text-[clamp(20px,1.75vw,40px)] stacked:text-md",
+  "buttons:h-[1.8em] buttons:flex-none buttons:rounded-em-md buttons:border-transparent",
   "buttons:bg-card2 buttons:px-[0.5em] buttons:text-ink",
-  "stacked:buttons:h-10 stacked:buttons:min-w-10 stacked:buttons:text-[14px]",
+  "stacked:buttons:h-10 stacked:buttons:min-w-10 stacked:buttons:text-md",
 );
 
 const CAPTION = clsx(
-  "z-6 col-span-full row-[caption] flex min-h-(--caption-height) items-center gap-[0.4em] bg-bg px-4",
+  "z-note col-span-full row-[caption] flex min-h-(--caption-height) items-center gap-[0.4em] bg-bg px-4",
   "*:first:@container *:first:flex-1 [&_p]:line-clamp-2 [&_p]:leading-[1.2] [&_p]:wrap-anywhere",
   "[&_.message]:text-[clamp(0.9em,100cqw/var(--letters)/0.53,1.4em)]",
-  "[&_.message]:font-[640] [&_.more]:text-[0.8em] [&_.more]:text-mut",
+  "[&_.message]:font-semibold [&_.more]:text-smallest [&_.more]:text-mut",
   "[&_em]:text-gold [&_em]:not-italic in-[[data-tour=failed]:not([data-outdated])]:[&_em]:text-bad",
   "buttons:w-[1.8em] *:last:enabled:bg-ink! *:last:enabled:text-bg!",
   "stacked:min-h-[min(7.5em,14vh)] stacked:px-2.5 stacked:py-1",
-  "stacked:[&_.message]:text-[1.15em] stacked:[&_p]:line-clamp-4",
-  "phone:relative phone:pb-6 phone:[&>span]:absolute phone:[&>span]:bottom-0 phone:[&>span]:text-[22px]",
+  "stacked:[&_.message]:text-larger stacked:[&_p]:line-clamp-4",
+  "phone:relative phone:pb-6 phone:[&>span]:absolute phone:[&>span]:bottom-0 phone:[&>span]:text-xl",
 );
 
 /** A card's colors, and its place beside a phone's map in landscape. */
 export const CARD = clsx(
-  "tour-card z-6 rounded-[0.6em] border-2 border-gold bg-acting [--card2:var(--card)]",
+  "tour-card z-note rounded-em-md border-2 border-gold bg-acting [--card2:var(--card)]",
   "data-[state=failed]:[--acting:color-mix(in_srgb,var(--bad-text)_12%,var(--card))]",
   "data-[state=failed]:[--gold:var(--bad-text)]",
   "stacked:static stacked:mx-2 stacked:mt-1 stacked:w-auto stacked:max-w-none",
   "stacked:shadow-none stacked:[grid-area:below]",
   "stacked:low:absolute stacked:low:top-0! stacked:low:left-0!",
-  "stacked:low:w-[calc(max(270px,37%)-16px)] stacked:low:text-[13px]",
+  "stacked:low:w-[calc(max(270px,37%)-16px)] stacked:low:text-sm",
   "stacked:low:[grid-area:view]",
 );
 

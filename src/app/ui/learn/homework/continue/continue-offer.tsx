@@ -67,7 +67,7 @@ export function ContinueOffer({ result, onLeave }: Props): ReactNode {
   const destination = result.course ? words.toCourse : loneLab ? words.toLab : words.toHomework;
   return (
     <section
-      className="grid justify-items-start gap-2 rounded-lg border border-line2 px-3 py-2 wrap-anywhere"
+      className="grid justify-items-start gap-2 rounded-md border border-line2 px-3 py-2 wrap-anywhere"
       data-continue-work
     >
       <h3 className="font-semibold">{words.title(result.name, dayOf(result.saved))}</h3>

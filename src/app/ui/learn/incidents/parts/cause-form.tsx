@@ -119,7 +119,7 @@ function Foot({ draft, onChange, verdict, question: { named, count }, isShown }:
       )}
       {isObjectId(draft.subject) && (
         <Button
-          className="h-[2.4em] text-[0.94em]/tight whitespace-normal text-ink max-[480px]:flex-1 phone:h-11"
+          className="h-[2.4em] text-smaller/tight whitespace-normal text-ink max-[480px]:flex-1 phone:h-11"
           data-cause="missing-field"
           aria-pressed={draft.lacksField}
           onClick={() => onChange({ lacksField: !draft.lacksField })}

@@ -66,7 +66,7 @@ export function ObjectLines({ objects, kinds, draft, onChange }: Props): ReactNo
         tabIndex={-1}
         aria-label={words.lines(objectLabel(subject))}
         translate="no"
-        className="cause-details mono py-2 text-[0.92em] leading-5 whitespace-pre-wrap"
+        className="cause-details mono py-2 text-smaller leading-5 whitespace-pre-wrap"
         onKeyDown={jump}
       >
         {lines.map((line, index) => (

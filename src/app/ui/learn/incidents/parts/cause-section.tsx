@@ -52,7 +52,7 @@ export function CauseSection(question: CauseQuestion): ReactNode {
   useEffect(() => (isNamed && !isFormShown ? intoView(list.current) : undefined), [isNamed, isFormShown]);
   return (
     <>
-      <div ref={list} role="status" className="grid grid-cols-1 gap-1 text-[0.94em] empty:absolute">
+      <div ref={list} role="status" className="grid grid-cols-1 gap-1 text-smaller empty:absolute">
         {named.map((cause) => (
           <Verdict key={causeLabel(cause)} isGood>
             <span className="sr-only">{words.right} </span>
@@ -66,7 +66,7 @@ export function CauseSection(question: CauseQuestion): ReactNode {
         <>
           <Button
             tone="filled"
-            className="h-[2.2em] justify-self-start text-[0.94em] font-semibold phone:h-11"
+            className="h-[2.2em] justify-self-start text-smaller font-semibold phone:h-11"
             data-action="choose-cause"
             data-panel-focus
             onClick={chooseCause}

@@ -46,7 +46,7 @@ export function Commands({ lines, since, clues, notes, className }: CommandProps
   return (
     <>
       <ol
-        className={clsx("grid grid-cols-1 gap-0.5 text-[0.87em]", className)}
+        className={clsx("grid grid-cols-1 gap-0.5 text-smaller", className)}
         aria-label={words.commands}
         tabIndex={0}
       >

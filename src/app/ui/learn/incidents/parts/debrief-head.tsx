@@ -13,7 +13,7 @@ export function DebriefTitle({ isSolved, isNamed = true }: TitleProps): ReactNod
   const words = incidentMessages().debrief;
   if (!isSolved) return words.solutionTitle;
   return (
-    <span className="flex items-center gap-[0.3em] text-[1.25em] text-good phone:text-[1.1em]" data-solved>
+    <span className="flex items-center gap-[0.3em] text-larger text-good phone:text-larger" data-solved>
       <CircleCheck className="size-[1.1em] flex-none" aria-hidden />
       {isNamed ? words.solved : words.repaired}
     </span>
@@ -49,8 +49,8 @@ export function DebriefFacts(props: Props): ReactNode {
   ];
   return (
     <div className="grid grid-cols-1 gap-1">
-      <h3 className="text-[1.19em]/tight wrap-anywhere phone:text-[1em]">{title}</h3>
-      <p className="text-[0.94em] text-mut">{facts.filter(Boolean).join(" · ")}</p>
+      <h3 className="text-larger/tight wrap-anywhere phone:text-[1em]">{title}</h3>
+      <p className="text-smaller text-mut">{facts.filter(Boolean).join(" · ")}</p>
     </div>
   );
 }

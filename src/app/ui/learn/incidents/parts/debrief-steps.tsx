@@ -92,11 +92,11 @@ export function DebriefSteps({ steps }: Props): ReactNode {
   return (
     <section className="grid grid-cols-1 gap-1">
       <div className="flex items-center gap-1">
-        <h3 className="flex-1 text-[0.875em]/tight font-semibold text-mut">{words.story}</h3>
+        <h3 className="flex-1 text-smaller/tight font-semibold text-mut">{words.story}</h3>
         <StepButtons index={index} count={steps.length} onShow={show} />
       </div>
       <ol
-        className="relative max-h-[13em] overflow-auto border-y border-line text-[0.87em]"
+        className="relative max-h-[13em] overflow-auto border-y border-line text-smaller"
         aria-label={words.story}
       >
         {steps.map((step, i) => (

@@ -91,7 +91,7 @@ function Tools({ note }: { readonly note: string | undefined }): ReactNode {
       <small>{words.tools}</small>
       <div className="grid flex-none justify-items-center">
         <Button
-          className="text-[0.875em]"
+          className="text-smaller"
           data-action="show-cluster"
           aria-description={isStageHidden ? note : undefined}
           onClick={() => hideStage(!isStageHidden)}
@@ -146,7 +146,7 @@ export function WorkPanel(props: Props): ReactNode {
         {main}
       </PanelFoot>
       <UserResponses />
-      <div className="text-[0.94em] empty:hidden">
+      <div className="text-smaller empty:hidden">
         {context}
         {cause && cause.count > 1 && <p className="font-semibold">{words.cause.several}</p>}
       </div>

@@ -79,7 +79,7 @@ export function Debrief({ step, state, naming, hintCount }: Props): ReactNode {
       </Section>
       <WrongWays Text={LessonText} ways={step.wrongWays} />
       {setupLines.length > 0 && (
-        <details className="text-[0.85em] wrap-anywhere text-mut *:py-1" data-incident-setup>
+        <details className="text-smaller wrap-anywhere text-mut *:py-1" data-incident-setup>
           <summary>{words.setup}</summary>
           {setupLines.map(({ text }, i) => (
             <p key={i} translate="no" className="mono">

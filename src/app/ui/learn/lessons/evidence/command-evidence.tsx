@@ -49,7 +49,7 @@ export function CommandEvidence({ line, printed, marks }: CommandOutput): ReactN
       {marks
         .filter((mark) => absent.includes(mark.text))
         .map((mark) => (
-          <p key={mark.line} className="text-[0.8em] text-(--bad-text)">
+          <p key={mark.line} className="text-smallest text-(--bad-text)">
             {moveMessages().atLine(mark.line, moveMessages().notInOutput(mark.text))}
           </p>
         ))}

@@ -81,7 +81,7 @@ export function AnchoredCard(props: AnchoredCardProps): ReactNode {
     <>
       <svg
         className={clsx(
-          "tour-line pointer-events-none absolute z-5 size-full stroke-mut stroke-[1.5]",
+          "tour-line pointer-events-none absolute z-note size-full stroke-mut stroke-[1.5]",
           "[grid-area:view] stacked:hidden",
         )}
         aria-hidden
@@ -94,14 +94,14 @@ export function AnchoredCard(props: AnchoredCardProps): ReactNode {
           CARD,
           "absolute flex max-h-full w-[39em] max-w-[calc(100%-20px)] flex-wrap items-center",
           "justify-between gap-x-[1em] gap-y-[0.25em] overflow-auto px-[0.7em] py-[0.55em]",
-          "text-[0.88em] shadow-floating [grid-area:view] stacked:max-h-none",
+          "text-smaller shadow-floating [grid-area:view] stacked:max-h-none",
           "stacked:overflow-visible stacked:text-[1em]",
         )}
         role="group"
         aria-label={title}
         data-state={state}
       >
-        <h3 className="text-[1.1em] font-[680]">
+        <h3 className="text-larger font-bold">
           <InlineIcon name={icon} />
           {title}
         </h3>

@@ -9,10 +9,10 @@ import type { RequestStop } from "./request-stops";
 
 const ROWS = clsx(
   "grid w-full grid-cols-[auto_1fr] items-baseline gap-x-[0.8em] gap-y-[0.15em]",
-  "[&_dd]:line-clamp-4 [&_dd]:font-[520] [&_dd]:wrap-anywhere [&_dd]:whitespace-pre-line",
+  "[&_dd]:line-clamp-4 [&_dd]:font-medium [&_dd]:wrap-anywhere [&_dd]:whitespace-pre-line",
   "[&_dd]:data-[fact=body]:line-clamp-2",
-  "[&_:is(code,mark)]:font-mono [&_dd>*]:inline-block [&_dd>*]:text-[0.93em] [&_small]:font-normal",
-  "[&_mark]:bg-transparent [&_mark]:font-[750] [&_mark]:text-gold",
+  "[&_:is(code,mark)]:font-mono [&_dd>*]:inline-block [&_dd>*]:text-smaller [&_small]:font-normal",
+  "[&_mark]:bg-transparent [&_mark]:font-bold [&_mark]:text-gold",
 );
 
 interface AddressProps {

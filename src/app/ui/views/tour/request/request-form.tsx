@@ -118,7 +118,7 @@ export function RequestForm(initial: TraceRequest): ReactNode {
                 <span translate="no" className="mono truncate">
                   {one.url}
                 </span>{" "}
-                <span className="ml-auto truncate text-[12px] text-mut">
+                <span className="ml-auto truncate text-xs text-mut">
                   {one.target.name}, {one.via}
                 </span>
               </button>

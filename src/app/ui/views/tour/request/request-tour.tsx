@@ -89,7 +89,7 @@ function Stops({ trace, hasActed }: { readonly trace: RequestTrace; readonly has
         anchor={mark}
         fallback={entityMark("host", host)}
       >
-        <div className="flex min-h-[1.8em] gap-[0.5em] text-[0.9em]">
+        <div className="flex min-h-[1.8em] gap-[0.5em] text-smaller">
           {inside && (
             <Button data-look-inside onClick={() => openInside(inside)}>
               {text.menu.lookInside}
