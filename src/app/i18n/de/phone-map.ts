@@ -1,7 +1,8 @@
-/** German messages for the map on a phone. */
+/** German messages for a machine, and for the map on a phone. */
 import type { Translations } from "../text";
 
-export const phoneMap: Pick<Translations["text"], "phone"> = {
+export const phoneMap: Pick<Translations["text"], "machine" | "phone"> = {
+  machine: { drained: "geleert", uncordon: "Freigeben" },
   phone: {
     etcd: {
       leader: "etcd führt",

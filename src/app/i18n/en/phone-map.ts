@@ -1,6 +1,7 @@
-/** English messages for the map on a phone. */
+/** English messages for a machine, and for the map on a phone. */
 
 export const phoneMap = {
+  machine: { drained: "drained", uncordon: "Uncordon" },
   phone: {
     etcd: {
       leader: "etcd leader",

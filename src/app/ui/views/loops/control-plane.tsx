@@ -13,7 +13,7 @@ import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { entityMark } from "../../core/navigation/entity-mark";
 import { useHidesMasters } from "../../core/settings/map-details";
 import { Card } from "../shared/kit/card";
-import { isRunning } from "../shared/kit/host-card";
+import { isRunning } from "../shared/kit/machine-state";
 import { transitionText } from "../machines/cards/process-attributes";
 import { rect, right, styleOf } from "../shared/kit/geometry";
 import { useTruth } from "../shared/use-scene";

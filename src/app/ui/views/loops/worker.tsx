@@ -2,12 +2,11 @@
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { LoopsView } from "../../../../scene/loops/types";
-import { text } from "../../../i18n/text";
 import type { PodView } from "../../../worker/protocol/protocol";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { gonePods, useSceneBefore } from "../shared/kit/changes";
 import { styleOf, type Rect } from "../shared/kit/geometry";
-import { Node } from "../shared/kit/node";
+import { Machine } from "../shared/kit/machine";
 import { Pod, Version } from "../shared/kit/pod";
 import { MONO_WIDTH, widthOf } from "../shared/kit/text";
 import { useHost, usePodsOf, useTruth } from "../shared/use-scene";
@@ -79,38 +78,31 @@ function Pods(
   );
 }
 
-/** Below these widths (em) the head drops "no power", the long status, "off", and the status. */
-const MIN_HEAD_WIDTH = { noPower: 23, full: 19, off: 15.5, status: 11 };
+/** Below these widths (em) the head has short words, one word, and no status of the Node. */
+const MIN_HEAD_WIDTH = { full: 22, brief: 16.5, status: 11 };
 /** The width of a zone's name (em). */
 const ZONE_WIDTH = 3.8;
 
 export function Worker({ place, showsReady, children, ...shared }: WorkerProps): ReactNode {
   const { name, font, view, subjects } = shared;
   const host = useHost(name);
-  const truth = useTruth();
   if (!host) return null;
   const isZonal = view.provider?.disks.some((disk) => disk.isZonal) === true;
   const hasZone = isZonal && place.box.w / font > MIN_HEAD_WIDTH.status;
   const width = place.box.w / font - (hasZone ? ZONE_WIDTH : 0);
-  const saysNoPower = truth && !host.powered && width >= MIN_HEAD_WIDTH.noPower;
   return (
-    <Node
+    <Machine
       host={host}
       className="loops-worker"
       style={styleOf(place.box)}
-      detail={
-        <>
-          {hasZone && <small>{host.zone}</small>}
-          {saysNoPower && <b className="text-bad">{text.stage.noPower}</b>}
-        </>
-      }
-      showsReady={showsReady}
-      isBrief={width < MIN_HEAD_WIDTH.full}
-      data-omits={width < MIN_HEAD_WIDTH.status ? "status" : width < MIN_HEAD_WIDTH.off ? "off" : undefined}
+      detail={hasZone && <small>{host.zone}</small>}
+      density={width >= MIN_HEAD_WIDTH.full ? "full" : width >= MIN_HEAD_WIDTH.brief ? "brief" : "tight"}
+      nodeStatus={showsReady ? "always" : undefined}
+      data-omits={width < MIN_HEAD_WIDTH.status ? "status" : undefined}
       data-lit={subjects.includes(name) || undefined}
     >
       {children}
       <Pods {...shared} area={within(place.box, place.pods)} />
-    </Node>
+    </Machine>
   );
 }

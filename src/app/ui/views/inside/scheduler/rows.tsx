@@ -7,7 +7,7 @@ import { bytesText } from "../../../../i18n/placement";
 import { decimalText } from "../../../../i18n/units";
 import { useCluster } from "../../../core/scene/cluster-store";
 import { Card, Value } from "../../shared/kit/card";
-import { Node } from "../../shared/kit/node";
+import { Machine } from "../../shared/kit/machine";
 import { useHost } from "../../shared/use-scene";
 import { Result, useStation } from "../station";
 
@@ -40,9 +40,9 @@ function Row({ name, label, isDropped, isChosen, children }: RowProps): ReactNod
   };
   if (host && label === undefined)
     return (
-      <Node host={host} isBrief {...row}>
+      <Machine host={host} density="brief" {...row}>
         {children}
-      </Node>
+      </Machine>
     );
   return (
     <Card surface="zone" {...row}>

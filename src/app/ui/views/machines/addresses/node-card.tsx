@@ -10,8 +10,8 @@ import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { useUi } from "../../../core/settings/ui-store";
 import { Value } from "../../shared/kit/card";
 import { gonePods, useSceneBefore } from "../../shared/kit/changes";
-import { isRunning } from "../../shared/kit/host-card";
-import { Node } from "../../shared/kit/node";
+import { Machine } from "../../shared/kit/machine";
+import { isRunning } from "../../shared/kit/machine-state";
 import { Pod } from "../../shared/kit/pod";
 import { namespacePrefix } from "../../shared/kit/pod-namespaces";
 import { useIsOnSlide } from "../../shared/on-slide";
@@ -185,7 +185,7 @@ export function NodeCard(props: NodeCardProps): ReactNode {
     </>
   );
   const card = (
-    <Node host={host} detail={detail} isBrief className="addressed-node" data-end={`${host.id}/`}>
+    <Machine host={host} detail={detail} density="brief" className="addressed-node" data-end={`${host.id}/`}>
       {hasRules && !omitsRules && (
         <RulesBox
           node={node}
@@ -203,7 +203,7 @@ export function NodeCard(props: NodeCardProps): ReactNode {
         {router}
         {packet?.decision?.host === host.id && <HopBox hop={packet.decision.hop} packet={packet} />}
       </div>
-    </Node>
+    </Machine>
   );
   return hasEntrance ? (
     <div className="ported-node">

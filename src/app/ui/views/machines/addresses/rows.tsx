@@ -17,7 +17,7 @@ import { Card, Value } from "../../shared/kit/card";
 import { useIsOnSlide } from "../../shared/on-slide";
 import { useHost, useSelected, useTruth } from "../../shared/use-scene";
 import { Quorum } from "../etcd/quorum";
-import { HostCard, HostName, HostSigns } from "../../shared/kit/host-card";
+import { Machine } from "../../shared/kit/machine";
 import { OutsideCard } from "../cards/outside-card";
 import { OTHER_NODES, type Entrance, type Health } from "./entrance";
 import { UnhealthySign } from "./outside-row";
@@ -39,13 +39,17 @@ function FoldedHost({ id, node, health }: FoldedHostProps): ReactNode {
   const truth = useTruth();
   return (
     host && (
-      <HostCard host={host} className="folded-host" data-health={health}>
-        <HostName host={host} />
-        {node && <code data-ip={host.ip}>{host.ip}</code>}
-        <HostSigns host={host} />
+      <Machine
+        host={host}
+        density="tag"
+        nodeStatus="never"
+        className="folded-host"
+        data-health={health}
+        detail={node && <code data-ip={host.ip}>{host.ip}</code>}
+      >
         {truth && node?.isOutdated && <OutdatedSign />}
         {health === "failing" && <UnhealthySign />}
-      </HostCard>
+      </Machine>
     )
   );
 }

@@ -11,8 +11,9 @@ import { useUi } from "../../../core/settings/ui-store";
 import { useInstance } from "../../loops/use-instance";
 import { Card } from "../../shared/kit/card";
 import { gonePods, useSceneBefore } from "../../shared/kit/changes";
-import { isRunning, StartupTaint } from "../../shared/kit/host-card";
-import { Node } from "../../shared/kit/node";
+import { Machine } from "../../shared/kit/machine";
+import { isRunning } from "../../shared/kit/machine-state";
+import { StartupTaint } from "../../shared/kit/machine-status";
 import { Pod } from "../../shared/kit/pod";
 import { useShowsNamespaces } from "../../shared/kit/pod-namespaces";
 import { ZoneLabel } from "../../shared/kit/zone-label";
@@ -161,10 +162,10 @@ export const CompactNode = memo(function CompactNode({ id, level }: CompactNodeP
       .flatMap((name) => host.processes.filter((part) => part.name === name && isShown(part)))
       .map((part) => <Part key={part.id} process={part} isOff={isOff} />);
   return (
-    <Node
+    <Machine
       host={host}
-      isBrief
-      showsReady
+      density="brief"
+      nodeStatus="always"
       detail={
         <>
           <ZoneLabel host={id} />
@@ -209,6 +210,6 @@ export const CompactNode = memo(function CompactNode({ id, level }: CompactNodeP
           <VerdictNote host={id} />
         </>
       )}
-    </Node>
+    </Machine>
   );
 });

@@ -14,7 +14,7 @@ import { isStopped, processAttributes, processDisplayName } from "../cards/proce
 import { MASTER_PARTS, NODE_PARTS } from "../layout/card-plans";
 import { ProcessBox } from "../cards/process-box";
 import { useSelectedOf, useTruth } from "../../shared/use-scene";
-import { isRunning } from "../../shared/kit/host-card";
+import { isRunning } from "../../shared/kit/machine-state";
 import { MemberValue } from "../etcd/member";
 
 /** The characters that fit a master's card. */

@@ -12,7 +12,7 @@ import { useTruth } from "../../shared/use-scene";
 import { holdsRequests, MAX_SEGMENTS, percent } from "../cards/capacity";
 import { Card, Value } from "../../shared/kit/card";
 import { useSceneBefore } from "../../shared/kit/changes";
-import { Node } from "../../shared/kit/node";
+import { Machine } from "../../shared/kit/machine";
 import { withWholeNames } from "../../shared/kit/text";
 import { requestOf, type Differences } from "./content";
 import type { Density } from "./densities";
@@ -145,16 +145,8 @@ export function PlacedNode(props: PlacedNodeProps): ReactNode {
   const { node } = host;
   const { listed: folders = [], more = 0 } = storage?.folders.get(host.id) ?? {};
   const joined = new Set(storage?.all.flatMap(({ view }) => view.mounts.map(({ uid }) => uid)));
-  const isOff = useTruth() && !host.powered;
   return (
-    <Node
-      host={host}
-      showsReady
-      detail={
-        isOff && <b className="rounded-[0.3em] bg-card px-[0.2em] text-(--bad-text)">{text.stage.noPower}</b>
-      }
-      className="placed-node"
-    >
+    <Machine host={host} nodeStatus="always" className="placed-node">
       {node &&
         resources.map((resource) => (
           <Bars key={resource} host={host} node={node} pods={pods} resource={resource} />
@@ -178,6 +170,6 @@ export function PlacedNode(props: PlacedNodeProps): ReactNode {
       )}
       {verdict && !nominee && <Rejection verdict={verdict} />}
       <Chips host={host} />
-    </Node>
+    </Machine>
   );
 }

@@ -8,7 +8,8 @@ import type { HostView } from "../../../../worker/protocol/protocol";
 import { ComponentIcon } from "../../../core/components/component-icon";
 import { entityMark } from "../../../core/navigation/entity-mark";
 import { Card } from "../kit/card";
-import { FaultSigns, HostCard, HostName, isRunning, PowerButton } from "../kit/host-card";
+import { Machine } from "../kit/machine";
+import { isRunning } from "../kit/machine-state";
 import { shortenName } from "../kit/text";
 import { ZoneLabel } from "../kit/zone-label";
 import { isOnDisk, type MastersModel, type Member } from "./model";
@@ -143,14 +144,13 @@ export function Master(props: MasterProps): ReactNode {
   const part = { host, hidesQuorum, namesRole: elected.length > 0 && !model.request };
   const index = model.write?.index;
   return (
-    <HostCard host={host} className="masters-card">
-      <header>
-        <HostName host={host} />
-        <ZoneLabel host={host.id} />
-        {host.faults && <FaultSigns faults={host.faults} />}
-        {!host.powered && <b aria-hidden>{text.stage.noPower}</b>}
-        <PowerButton host={host} />
-      </header>
+    <Machine
+      host={host}
+      density="brief"
+      nodeStatus="never"
+      className="masters-card"
+      detail={<ZoneLabel host={host.id} />}
+    >
       <Part name="kube-apiserver" {...part} />
       <Card
         as="button"
@@ -188,6 +188,6 @@ export function Master(props: MasterProps): ReactNode {
           <Part key={name} name={name} {...part} />
         ))}
       </div>
-    </HostCard>
+    </Machine>
   );
 }

@@ -9,7 +9,7 @@ import { ComponentIcon } from "../../../../core/components/component-icon";
 import { listsOf, sceneOf, useCluster } from "../../../../core/scene/cluster-store";
 import { isManaged, isShared, podHosts } from "../../../../core/settings/map-details";
 import { Card } from "../../../shared/kit/card";
-import { HostCard, HostName } from "../../../shared/kit/host-card";
+import { Machine } from "../../../shared/kit/machine";
 import { Pod } from "../../../shared/kit/pod";
 import { FailedResponses, ResponseMarks } from "../../../shared/kit/responses";
 import { useTruth } from "../../../shared/use-scene";
@@ -83,14 +83,14 @@ export function WorkerStrip(): ReactNode {
       <div className={`${ROW} flex-1 basis-[14em]`}>
         {isProviders && hosts.length <= MAX_NODES ? (
           hosts.map((host) => (
-            <HostCard
+            <Machine
               key={host.id}
               host={host}
-              className={`${ROW} h-auto flex-1 justify-between px-[0.6em] py-[0.25em] font-bold`}
+              density="tag"
+              className={`${ROW} flex-1 flex-row justify-between pb-[0.25em]`}
             >
-              <HostName host={host} />
               <Pods nodes={[host.id]} />
-            </HostCard>
+            </Machine>
           ))
         ) : (
           <Pods nodes={hosts.map(({ id }) => id)} level={level} />

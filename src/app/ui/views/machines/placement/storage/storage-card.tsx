@@ -10,7 +10,7 @@ import { entityMark } from "../../../../core/navigation/entity-mark";
 import { sceneOf, useCluster } from "../../../../core/scene/cluster-store";
 import { podHosts } from "../../../../core/settings/map-details";
 import { Card, Value } from "../../../shared/kit/card";
-import { isRunning } from "../../../shared/kit/host-card";
+import { isRunning } from "../../../shared/kit/machine-state";
 import { Name } from "../../../shared/kit/text";
 import { useIsOnSlide } from "../../../shared/on-slide";
 import { useSelected, useTruth } from "../../../shared/use-scene";

@@ -1,0 +1,49 @@
+/** What has happened to a machine, and what Kubernetes says about its Node. */
+import { firstPart } from "../../../../../shared/text/path";
+import type { HostView, PodView } from "../../../../worker/protocol/protocol";
+import { listsOf, useCluster } from "../../../core/scene/cluster-store";
+import { isManaged } from "../../../core/settings/map-details";
+import { useTruth } from "../use-scene";
+
+export const isRunning = ({ powered, faults }: HostView): boolean =>
+  powered && !faults?.includes("machine-frozen");
+
+export const nodeStatusText = (host: HostView): string => host.node?.word ?? "Unknown";
+
+type Outage = "noPower" | "frozen" | "cutOff" | "noKubelet";
+
+/** @param isBuilding the cluster started empty, so a kubelet that does not run is an empty slot */
+export function outageOf(host: HostView, isBuilding = false): Outage | undefined {
+  if (!isRunning(host)) return host.powered ? "frozen" : "noPower";
+  if (host.isCutOff) return "cutOff";
+  // A kubelet that starts with its machine has not failed.
+  const isKubeletDown = host.processes.some(
+    ({ name, alive, frozen, starting }) => name === "kubelet" && (frozen ?? !alive) && !starting,
+  );
+  return host.node && !host.operation && !isBuilding && isKubeletDown ? "noKubelet" : undefined;
+}
+
+export function useOutage(host: HostView): Outage | undefined {
+  const isBuilding = useCluster((state) => state.config.empty === true);
+  return useTruth() ? outageOf(host, isBuilding) : undefined;
+}
+
+type Cordon = "cordoned" | "drained";
+
+/** A cordoned node is drained once it has only pods that `kubectl drain` leaves: static ones and a DaemonSet's. */
+export function cordonOf({ node }: HostView, pods: readonly PodView[] = []): Cordon | undefined {
+  if (node?.schedulable !== false) return undefined;
+  const hasEvictable = pods.some(({ recorded, workload }) => recorded && firstPart(workload) !== "DaemonSet");
+  return hasEvictable ? "cordoned" : "drained";
+}
+
+export const useCordon = (host: HostView): Cordon | undefined =>
+  useCluster((state) => cordonOf(host, listsOf(state).podsOf[host.id]));
+
+/** Why a machine has no Node: it has yet to register in a cluster that is being built, or a provider runs it. */
+export const useMissingNode = ({ kind, node }: HostView): "unregistered" | "managed" | undefined =>
+  useCluster((state) => {
+    if (node) return undefined;
+    if (kind === "master" && (state.twin !== null || isManaged(state))) return "managed";
+    return state.config.empty ? "unregistered" : undefined;
+  });
