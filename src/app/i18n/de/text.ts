@@ -115,7 +115,7 @@ export const text: Translations["text"] = {
     quietHint: "Ändere etwas im Cluster, oder lass mehr Zeit vergehen.",
     next: "Bis zum nächsten Ereignis",
     pace: "Tempo",
-    director: "auto",
+    director: "Auto",
     directorHint: "langsam, wo es zählt; schnell, wo nichts geschieht",
     max: "So schnell es geht",
     maxShort: "max",

@@ -115,7 +115,7 @@ export const text = {
     quietHint: "Change something in the cluster, or let more time pass.",
     next: "Run to the next event",
     pace: "Speed",
-    director: "auto",
+    director: "Auto",
     directorHint: "slows down for events, speeds up when idle",
     max: "Maximum speed",
     maxShort: "max",

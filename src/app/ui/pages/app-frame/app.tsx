@@ -40,7 +40,9 @@ import { Toasts } from "./toasts";
 import { PresenterMenu, TopBar } from "../menus/top-bar";
 import { UnresponsiveNote } from "./unresponsive-note";
 import { useKeys } from "./use-keys";
-import { ViewBar, ViewMenu } from "./view-bar";
+import { FitButton, ViewBar, ViewMenu, ViewSwitch } from "./view-bar";
+import { ExportButton } from "./export-button";
+import { Health, StatusLine } from "../../views/status/health";
 import { AppView } from "./views";
 import { preloadSlideViews } from "../../views/current-view/current-view";
 import { EditedSlideFrame, SlideBody, SlideCode, SlideFrame } from "../../views/current-view/slide-parts";
@@ -160,6 +162,9 @@ const NARROW = "(width < 1000px), (orientation: portrait)";
 /** An ordinary window at 400% zoom. No phone is this small. */
 const ENLARGED = "(width < 340px) and (height < 400px)";
 
+/** The top bar has no room for the views, so their tabs get a row. */
+const UPRIGHT_PHONE = "(width < 640px)";
+
 const MACHINES: View = { name: "machines" };
 
 /** Only these views can be shown while the cluster starts or is broken. */
@@ -195,17 +200,12 @@ function WhenStatus(props: {
   return isSo && props.children;
 }
 
-const ClusterNotes = ({ offersRestore }: { readonly offersRestore: boolean }): ReactNode => (
+const Notes = ({ offersRestore }: { readonly offersRestore: boolean }): ReactNode => (
   <>
-    <WhenStatus status="broken">
-      <CrashScreen />
-    </WhenStatus>
     <PastNote />
     <WhenStatus status="running">
       <Staggered>{offersRestore && part(<RestorePrompt />)}</Staggered>
     </WhenStatus>
-    <UnresponsiveNote />
-    <SeekProgress />
   </>
 );
 
@@ -240,32 +240,20 @@ function Workloads({ isBesideLesson }: { readonly isBesideLesson: boolean }): Re
   const isMap = useViewName() === "machines";
   const isIncident = useNavigation(sidePanelOf) === "incident";
   const showsMoment = useIsOpen("moment");
-  const sharesHeight = useNavigation((state) => hasLayer(state, "dock") || hasLayer(state, "tour"));
   const present = useUi((state) => state.present);
   if (isIncident || !(isMap || isBesideLesson)) return null;
-  return present && showsMoment ? (
-    <SlideWorkload />
-  ) : (
-    <WorkloadBar isLow={!isMap || sharesHeight || showsMoment} />
-  );
+  return present && showsMoment ? <SlideWorkload /> : <WorkloadBar />;
 }
 
 /** Says that the stage shows the run of a lab's test, or of a controller's. */
 const RunBar = ({ isWriting }: { readonly isWriting: boolean }): ReactNode =>
   useIsOpen("test-run") ? part(<WatchedRunBar />) : isWriting && part(<TestRunBar />);
 
-const PresenterMenus = ({ forcedList }: { readonly forcedList: boolean }): ReactNode => (
-  <>
-    <ViewMenu />
-    <PresenterMenu forcedList={forcedList} />
-  </>
-);
-
 const startedEmpty = ({ config }: ClusterState): boolean => config.empty === true;
 
 interface AppProps {
   /** Slots for the student page: above the stage, beside it, and beside the clock. */
-  readonly top?: ReactNode;
+  readonly top?: (middle: ReactNode) => ReactNode;
   readonly beside?: ReactNode;
   readonly aside?: ReactNode;
   /** The teacher's test results, in place of the stage. */
@@ -308,8 +296,19 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const hasCard = !small && hasStage && (!touring || isSlide) && WITH_SELECTION_CARD.has(view);
   const hasDock = useIsOpen("dock");
   const hasPresenterMenu = present && !small && !embedded && top === undefined;
-  const hasViewTabs = !hasPresenterMenu && !(isSlide && small);
-  const exportsFromViewBar = (present && small) || embedded || top !== undefined;
+  const hasTopBar = !present && !embedded;
+  const isCovered = isDockFull || (browsing && isTight);
+  const showsDiagram = hasStage && isDiagram(view) && !touring && !isCovered;
+  const hasShareMenu = hasPresenterMenu || (hasTopBar && top === undefined);
+  const isUpright = useMedia(UPRIGHT_PHONE);
+  const hasTabRow = small && (isUpright || !hasTopBar || top !== undefined);
+  const hasViewMenu = !small && !hasTopBar;
+  // A diagram shows the status itself, and so does a phone's map.
+  const middle = showsDiagram
+    ? !hasTabRow && <ViewSwitch small={small} withExport={!hasShareMenu} />
+    : (!small || view === "list" || enlarged) && <Health />;
+  const hasDockCaption = hasStage && !small && !present && !isInside && !touring;
+  const notes = <Notes offersRestore={!showsMoment} />;
   usePodFlight(!small);
   const watched = useClasses(({ offer, console }) => offer !== null || console);
   return (
@@ -323,7 +322,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
       data-stage-hidden={view === "terminal" || undefined}
     >
       <SkipLink />
-      {!present && !embedded && (top ?? <TopBar forcedList={enlarged} small={small} />)}
+      {hasTopBar && (top?.(middle) ?? <TopBar forcedList={enlarged} small={small} middle={middle} />)}
       {showsMoment && part(<DeckBar>{part(<SlideButtons hasViews={isSlide && small} />)}</DeckBar>)}
       {isSlide && <PresentedSlide />}
       <div
@@ -353,28 +352,36 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
             className="stage-grid flex-1 in-data-dock-full:absolute in-data-dock-full:inset-0"
             data-browsing={(browsing && isTight) || undefined}
             data-shows-map={(hasStage && view === "machines") || undefined}
-            data-tabs-below={hasPresenterMenu || undefined}
             data-panels={(hasPanels && isPanelOpen) || undefined}
           >
-            {hasStage && isDiagram(view) && hasViewTabs && <ViewBar withExport={exportsFromViewBar} />}
+            {showsDiagram && hasTabRow && !isSlide && <ViewBar withExport={!hasShareMenu} />}
             {!small && hasStage && <Workloads isBesideLesson={taught} />}
             {showsResults ? (
               area(results)
             ) : hasBody ? (
               area(<SlideBody hasTitle={!present} hasControls isStacked={small} />)
             ) : (
-              <MainView small={small} isListForced={isListForced} />
+              <MainView
+                small={small}
+                isListForced={isListForced}
+                status={showsDiagram && !small && <StatusLine />}
+              />
             )}
             {hasPanels && <StagePanels />}
             {!hasBody && <Starting />}
-            <ClusterNotes offersRestore={!showsMoment} />
+            <WhenStatus status="broken">
+              <CrashScreen />
+            </WhenStatus>
+            {!(hasDock && hasDockCaption) && notes}
+            <UnresponsiveNote />
+            <SeekProgress />
             {browsing && isTight && overlay(<BrowserPanel />)}
             {touring && overlay(<Tour />)}
             {hasCard && <SelectionCard />}
             <KeyHint />
             {!taught && !hasToastsBelow && <Toasts />}
           </main>
-          {part(<Dock captioned={hasStage && !small && !present && !isInside && !touring} />)}
+          {part(<Dock captioned={hasDockCaption} notes={hasDock && hasDockCaption && notes} />)}
         </div>
         <div id="editor-place" className="editor-place">
           {browsing && !isTight && overlay(<BrowserPanel />)}
@@ -385,7 +392,10 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
       <TransportBar>
         {(present || small) && !embedded && <ConnectMark />}
         {aside ?? (watched && !embedded && part(<ClassButtons />))}
-        {hasPresenterMenu && <PresenterMenus forcedList={enlarged} />}
+        {!small && <FitButton />}
+        {hasViewMenu && <ViewMenu />}
+        {hasViewMenu && showsDiagram && !hasShareMenu && <ExportButton />}
+        {hasPresenterMenu && <PresenterMenu forcedList={enlarged} />}
       </TransportBar>
       <Overlays />
       {part(<InputLayers />)}

@@ -175,7 +175,13 @@ function SizeButtons({ isFull }: { readonly isFull: boolean }): ReactNode {
   );
 }
 
-export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode {
+interface DockProps {
+  readonly captioned: boolean;
+  /** The notes that stand beside the caption. */
+  readonly notes: ReactNode;
+}
+
+export function Dock({ captioned, notes }: DockProps): ReactNode {
   const isAlone = useIsOpen("terminal");
   const dock = useDockTab();
   const around = useRef<HTMLElement>(null);
@@ -210,6 +216,7 @@ export function Dock({ captioned }: { readonly captioned: boolean }): ReactNode 
           <DockTabs dock={dock ?? "kubectl"} />
           {hasCaption && dock !== null && <DockCaption />}
           <span className="ml-auto" />
+          {notes}
           {dock === "kubectl" && (
             <Button
               tone="plain"

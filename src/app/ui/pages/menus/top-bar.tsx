@@ -1,5 +1,5 @@
-/** The top bar: five menus, the cluster's health and the most used commands. */
-import { Menu } from "lucide-react";
+/** The top bar: five menus, the views or the cluster's health, and the most used commands. */
+import { CircleHelp, Menu, Presentation, Search, type LucideIcon } from "lucide-react";
 import { lazy, useEffect, useState } from "react";
 import type { KeyboardEvent, ReactNode } from "react";
 import { globalAction } from "../../core/actions/global-actions";
@@ -13,10 +13,8 @@ import { text } from "../../../i18n/text";
 import { LazyBoundary } from "../../core/components/lazy-boundary";
 import { useMedia } from "../../core/hooks/use-media";
 import { useCluster } from "../../core/scene/cluster-store";
-import { useIsOpen } from "../../core/navigation/navigation";
 import { useUi } from "../../core/settings/ui-store";
 import { ConnectMark } from "./connect-mark";
-import { HealthInBar } from "../../views/status/health";
 import { onPartError } from "../../core/lazy-parts/part-error";
 import type { Menus } from "./top-menus";
 import { trackWork } from "../../core/scheduling/pending-work";
@@ -33,25 +31,30 @@ function useMenus(): Menus | undefined {
   return menus;
 }
 
-const command = (id: string, label: string): ReactNode => (
-  <Button title={labelWithKey(label, id)} onClick={() => perform(globalAction(id))}>
-    {label}
+const command = (id: string, label: string, Icon: LucideIcon): ReactNode => (
+  <Button
+    icon
+    className="w-[2.4em] px-0"
+    aria-label={label}
+    title={labelWithKey(label, id)}
+    onClick={() => perform(globalAction(id))}
+  >
+    <Icon size="1.25em" aria-hidden />
   </Button>
 );
 
-/** The narrow variants fit the six German labels on a phone. */
-const BAR =
-  "top-bar relative z-30 h-[calc(3em+2px)] border-b border-line " +
-  "max-[400px]:*:px-[0.8vw]! max-[345px]:*:text-[12px]!";
+const BAR = "top-bar relative z-30 h-[calc(3em+2px)] border-b border-line low:h-9";
+/** Both sides take the same width if they can, which centers the tabs. */
+const SIDE = "flex flex-1 items-center gap-[inherit] max-[400px]:*:px-[1.2vw]!";
 
 interface TopBarProps {
   readonly forcedList: boolean;
   /** Phone layout. */
   readonly small: boolean;
+  readonly middle: ReactNode;
 }
 
-export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
-  const list = useIsOpen("list");
+export function TopBar({ forcedList, small, middle }: TopBarProps): ReactNode {
   // Subscribe, since the tooltips include shortcuts.
   useUi((state) => state.singleKeys);
   const isTwin = useCluster((state) => state.twin !== null);
@@ -70,25 +73,29 @@ export function TopBar({ forcedList, small }: TopBarProps): ReactNode {
   };
   return (
     <Bar className={BAR}>
-      <h1 className="mr-[0.5em] max-[640px]:mr-1 flex items-center gap-2 text-[1.1em] font-[640] max-[440px]:sr-only">
-        <Logo />
-        <span className={isTwin ? "max-[1500px]:sr-only" : "max-[1200px]:sr-only"}>{text.appName}</span>
-      </h1>
-      {menu("learn")}
-      {menu("teach")}
-      {menu("cluster")}
-      {isTwin && !small && (
-        <LazyBoundary failed={onPartError}>
-          <TwinMark />
-        </LazyBoundary>
-      )}
-      <HealthInBar listed={list || forcedList} />
-      {!small && <ConnectMark />}
-      {menu("view")}
-      {menu("share")}
-      {!compact && command("present", text.top.projector)}
-      {!compact && command("palette", text.top.search)}
-      {command("help", text.help.title)}
+      <div className={SIDE}>
+        <h1 className="mr-[0.5em] max-[640px]:mr-1 flex items-center gap-2 text-[1.1em] font-semibold max-[440px]:sr-only">
+          <Logo />
+          <span className={isTwin ? "max-[1500px]:sr-only" : "max-[1200px]:sr-only"}>{text.appName}</span>
+        </h1>
+        {menu("learn")}
+        {menu("teach")}
+        {menu("cluster")}
+        {isTwin && !small && (
+          <LazyBoundary failed={onPartError}>
+            <TwinMark />
+          </LazyBoundary>
+        )}
+      </div>
+      {middle}
+      <div className={`${SIDE} justify-end`}>
+        {!small && <ConnectMark />}
+        {menu("view")}
+        {menu("share")}
+        {!compact && command("present", text.top.projector, Presentation)}
+        {!compact && command("palette", text.top.search, Search)}
+        {command("help", text.help.title, CircleHelp)}
+      </div>
     </Bar>
   );
 }

@@ -13,7 +13,6 @@ import { useTestReports } from "../../learn/controller-editor/tests/test-report"
 import { LazyBoundary } from "../../core/components/lazy-boundary";
 import { listenForDrops } from "../../core/persistence/drops";
 import { App } from "../app-frame/app";
-import { HealthInBar } from "../../views/status/health";
 import { onPartError, reportMissingPart } from "../../core/lazy-parts/part-error";
 import { UnresponsiveNote } from "../app-frame/unresponsive-note";
 import { useSlide } from "../../core/session/slide";
@@ -84,10 +83,10 @@ export function Page(): ReactNode {
         <SeekProgress />
       </div>
     );
-  const top = (
+  const top = (middle: ReactNode): ReactNode => (
     <>
       <ClassBar
-        health={<HealthInBar />}
+        health={middle}
         buttons={
           <>
             <PlainFileButton />

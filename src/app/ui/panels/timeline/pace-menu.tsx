@@ -37,11 +37,9 @@ export function PaceMenu(): ReactNode {
     clock.playing && pace.mode !== "speed" && clock.speed > 0 ? speedText(clock.speed) : "",
   );
   const trigger = (
-    <Button aria-label={`${text.transport.pace}: ${nameOf(pace)}`} className="pace-button">
+    <Button label={`${text.transport.pace}: ${nameOf(pace)}`} className="pace-button">
       <Gauge size={16} className="md:hidden" aria-hidden />
-      <span className="max-md:hidden">
-        {text.transport.pace}: {nameOf(pace)}
-      </span>
+      <span className="max-md:hidden">{nameOf(pace)} </span>
       <span translate="no" className="mono w-[6ch] text-right text-[0.85em] text-dim max-lg:hidden">
         {now}
       </span>

@@ -137,7 +137,7 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
   return (
     <Bar
       as="footer"
-      className="transport min-h-[calc(3em+var(--transport-padding,10px))] border-t border-line max-sm:flex-wrap"
+      className="transport min-h-[calc(3em+var(--transport-padding,10px))] border-t border-line max-sm:flex-wrap low:min-h-9"
       data-branched={hasBranches || undefined}
       aria-label={text.transport.label}
     >

@@ -10,7 +10,7 @@ import { CompactMap } from "../machines/phone/lazy-compact-map";
 import { PhoneStage } from "../machines/phone-stage";
 import { SlideBody } from "./slide-parts";
 import type { SlideScreenProps } from "./slide-screen";
-import { MachinesView, Stage, StatusLine, type ViewProps } from "./machines-view";
+import { MachinesView, Stage, type ViewProps } from "./machines-view";
 
 interface DiagramDefinition {
   readonly label: () => string;
@@ -99,11 +99,11 @@ export function CurrentView({ view, tools, isBare = false, ...props }: CurrentVi
       </section>
     );
   }
-  const content = <Component {...props} status={<StatusLine />} />;
+  const content = <Component {...props} />;
   return hasOwnFrame ? (
     content
   ) : (
-    <Diagram name={view.name} small={props.small}>
+    <Diagram name={view.name} small={props.small} status={props.status}>
       {content}
     </Diagram>
   );

@@ -14,10 +14,11 @@ import "./diagram.css";
 interface DiagramProps {
   readonly name: ViewName;
   readonly small: boolean;
+  readonly status: ReactNode;
   readonly children: ReactNode;
 }
 
-export function Diagram({ name, small, children }: DiagramProps): ReactNode {
+export function Diagram({ name, small, status, children }: DiagramProps): ReactNode {
   useHoverHighlight();
   const docked = useIsOpen("dock");
   const captioned = (useUi((state) => state.present) || !docked) && !small;
@@ -35,6 +36,7 @@ export function Diagram({ name, small, children }: DiagramProps): ReactNode {
           <Caption />
         </div>
       )}
+      {status}
       {/* Sequence has a caption of its own, and marks only its chart. */}
       <div className="diagram-body" translate={name === "sequence" ? undefined : "no"}>
         {area(children)}

@@ -2,7 +2,6 @@
 import type { ReactNode } from "react";
 import { text } from "../../../i18n/text";
 import { lazyComponent } from "../../core/components/lazy-component";
-import { useStateAbove } from "../../core/hooks/use-state-above";
 import { PhoneStage } from "../machines/phone-stage";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { useIsOpen } from "../../core/navigation/navigation";
@@ -26,32 +25,17 @@ const TwinRow = lazyComponent(() => import("../status/twin-mark").then((m) => m.
 export interface ViewProps {
   /** Phone layout. */
   readonly small: boolean;
-  /** The cluster's status, for a diagram that has room for it. */
+  /** The cluster's status, unless the page shows it elsewhere. */
   readonly status?: ReactNode;
 }
 
-/** The cluster's status, if the top bar does not show it. */
-export function StatusLine(): ReactNode {
-  const stated = useStateAbove(useUi((state) => state.present));
-  const running = useCluster((state) => state.status === "running");
-  return (
-    stated &&
-    running && (
-      <div className="state-line">
-        <Health />
-      </div>
-    )
-  );
-}
-
-/** If the row above the map is free, one note replaces the mark on each pod. */
+/** In a twin, one note replaces the mark on each pod. */
 function StandInNote(): ReactNode {
-  const isRowTaken = useStateAbove(useUi((state) => state.present));
   const applies = useCluster((state) => sceneOf(state)?.health.mostStandIn === true);
-  return applies && !isRowTaken && <p className="stand-ins">{text.pod.standInNote}</p>;
+  return applies && <p className="stand-ins">{text.pod.standInNote}</p>;
 }
 
-export function MachinesView({ small }: ViewProps): ReactNode {
+export function MachinesView({ small, status }: ViewProps): ReactNode {
   const docked = useIsOpen("dock");
   const present = useUi((state) => state.present);
   const running = useCluster((state) => state.status === "running");
@@ -59,9 +43,9 @@ export function MachinesView({ small }: ViewProps): ReactNode {
   if (!small) {
     return (
       <Stage>
-        <StatusLine />
+        {status}
         {running && <Opening />}
-        <StandInNote />
+        {isTwin && !present && <StandInNote />}
         {running && (present || !docked) && <Caption />}
         {running && (present || !docked) && <Offers />}
       </Stage>

@@ -17,13 +17,12 @@ import "./loops.css";
 
 interface LoopsProps {
   readonly small: boolean;
-  readonly status?: ReactNode;
 }
 
 const isStored = (id: string): boolean =>
   currentScene()?.pods[id]?.recorded === true || currentScene()?.services[id] !== undefined;
 
-export function Loops({ small, status }: LoopsProps): ReactNode {
+export function Loops({ small }: LoopsProps): ReactNode {
   const frame = useRef<HTMLDivElement>(null);
   useMapKeys(frame);
   const narrated = useNarrated();
@@ -44,7 +43,6 @@ export function Loops({ small, status }: LoopsProps): ReactNode {
   const hasUsers = useCluster((state) => isPresented && (sceneOf(state)?.traffic.requestsPerSecond ?? 0) > 0);
   return (
     <>
-      {!figure && !isPresented && !small && <div className="loops-top">{status}</div>}
       <div ref={frame} className="loops-frame">
         {comparison ? (
           <NewPartsContext value={narrated.caption ? undefined : newParts}>

@@ -7,7 +7,6 @@ import { text } from "../../../i18n/text";
 import type { Problem, ProblemKey } from "../../../../scene/model/problems";
 import type { ApplyView } from "../../../../shared/contracts/apply";
 import { MenuButton } from "../../core/components/menu-button";
-import { useStateAbove } from "../../core/hooks/use-state-above";
 import { useIsOpen } from "../../core/navigation/navigation";
 import { useBoard } from "../../core/session/board";
 import { useBuildProgress } from "../../core/scene/build-progress";
@@ -102,7 +101,7 @@ export function Health(): ReactNode {
     text.health.nodes(health.nodesReady, health.nodesTotal),
   ];
   return (
-    <div className="flex min-w-0 flex-1 justify-center" aria-label={text.health.label} role="group">
+    <div className="flex min-w-0 flex-[2] justify-center" aria-label={text.health.label} role="group">
       <p className="sr-only" role="status">
         {!isHidden && announcement.filter(Boolean).join(" · ")}
       </p>
@@ -127,8 +126,8 @@ export function Health(): ReactNode {
   );
 }
 
-/** The top bar shows the summary only in wide windows, or if `listed`, when there is no stage to show it. */
-export function HealthInBar({ listed = false }: { readonly listed?: boolean }): ReactNode {
-  const above = useStateAbove(useUi((state) => state.present));
-  return above && !listed ? <div className="flex-1" /> : <Health />;
+/** The status as part of a diagram. */
+export function StatusLine(): ReactNode {
+  const running = useCluster((state) => state.status === "running");
+  return <div className="state-line">{running && <Health />}</div>;
 }
