@@ -31,8 +31,10 @@ const station = (id: string, text: RegExp, state = "done"): Evidence => [
   `[data-station=${id}][data-state=${state}]`,
   text,
 ];
+/** A milestone, or the words that replace the folded ones. */
 const count = (milestone: string, value: number): Evidence => [
-  `[data-workload$="/web"] [data-milestone=${milestone}][data-value="${value}"]`,
+  `[data-workload$="/web"] :is([data-milestone=${milestone}][data-value="${value}"], ` +
+    `[data-action=milestones]:has(+ [hidden] > [data-milestone=${milestone}][data-value="${value}"]))`,
   1,
 ];
 const slots = (empty: number): Evidence => ["#stage [data-slot]", empty];

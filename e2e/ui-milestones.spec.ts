@@ -1,4 +1,4 @@
-/** The workload bar: pointing, opening, focus and the one-line form. The counts are tested in Node. */
+/** The workload bar: pointing, opening, focus and folding. The counts are tested in Node. */
 // Covers: app/ui/views/workload-cards
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
@@ -12,7 +12,8 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 test("a milestone highlights and opens its owner, and the bar follows the last action", async ({ page }) => {
   await open(page);
-  const scheduled = page.getByRole("button", { name: "Scheduled: 3 pods (scheduler)" });
+  await page.getByRole("button", { name: "all ready" }).click();
+  const scheduled = page.getByRole("button", { name: "3 scheduled scheduler" });
   await scheduled.hover();
   await expect(page.locator("[data-pointed]")).toHaveAttribute("data-process", /\/kube-scheduler$/);
   await scheduled.click();
@@ -27,7 +28,8 @@ test("a milestone highlights and opens its owner, and the bar follows the last a
   );
   await runFor(page, 10);
   const gap = page.locator('[data-workload$="/zoo"] [aria-current]');
-  await expect(gap).toContainText(/ErrImagePull|ImagePullBackOff/);
+  await expect(gap).toHaveText("0 running");
+  await expect(page.locator(".bar-notes > :first-child")).toHaveText(/ErrImagePull|ImagePullBackOff/);
   await expect(page.locator("[data-milestone]")).toHaveCount(5);
   expect(await faults(page, ".workload-bar")).toEqual([]);
 
@@ -55,6 +57,44 @@ test("a milestone highlights and opens its owner, and the bar follows the last a
   await workloadsButton(page).dblclick();
   await expect(page.locator("[data-inspector]")).toContainText("zoo");
   expect(await layoutProblems(page, ".panels")).toEqual([]);
+});
+
+test("the milestones unfold once for a story, and fold when it is over", async ({ page }) => {
+  await open(page);
+  const line = page.locator(".milestone-line");
+  await expect(line).toBeHidden();
+  await line.evaluate((element: HTMLElement) => {
+    element.dataset["toggles"] = "";
+    const observer = new MutationObserver((records) => {
+      element.dataset["toggles"] += "x".repeat(records.length);
+    });
+    observer.observe(element, { attributeFilter: ["hidden"] });
+  });
+  await page.evaluate(() => window.kubarium.setPace({ mode: "speed", speed: 5 }));
+  await page.evaluate(() => window.kubarium.resume());
+  await page.getByRole("button", { name: "Scale web up" }).click({ clickCount: 2 });
+  await expect(page.locator("[data-milestone=ready]")).toHaveAttribute("data-value", "5");
+  await expect(page.getByRole("button", { name: "all ready" })).toBeVisible();
+  await expect(line).toHaveAttribute("data-toggles", "xx");
+});
+
+test("a failure's cause and both counts fit one line of a projector, in German too", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, "/?present=1&lang=de");
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
+  await runFor(page, 9);
+  const parts = page.locator("[data-milestone], .bar-notes > *");
+  await expect(parts).toHaveText([
+    "3 gewünscht",
+    "3 erstellt",
+    "3 eingeplant",
+    "2 laufend",
+    "3 bereit",
+    "worker-1 ist ausgefallen",
+    "Nur 2 antworten",
+  ]);
+  for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 });
+  expect((await page.locator(".workload-bar").boundingBox())?.height).toBeLessThanOrEqual(52);
 });
 
 test("quick clicks on + are one action, with one story and one Undo", async ({ page }) => {

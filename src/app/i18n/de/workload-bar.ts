@@ -5,13 +5,6 @@ import { plural } from "./plural";
 export const workloadBar: Pick<Translations["text"], "ledger"> = {
   ledger: {
     title: "Workloads",
-    milestones: {
-      desired: "Gewünscht",
-      created: "Erstellt",
-      scheduled: "Eingeplant",
-      running: "Laufend",
-      ready: "Ready",
-    },
     counted: {
       desired: "gewünscht",
       created: "erstellt",
@@ -21,22 +14,15 @@ export const workloadBar: Pick<Translations["text"], "ledger"> = {
       responding: "erreichbar",
       reported: "gemeldet",
     },
-    phrase: (milestone, count, owner) => `${milestone}: ${plural(count, "Pod", "Pods")} (${owner})`,
     expand: (name) => `Meilensteine von ${name}`,
-    by: {
-      desired: "in etcd",
-      created: "vom Controller",
-      scheduled: "vom Scheduler",
-      running: "von kubelets",
-      ready: "laut Probes",
-    },
-    perNodeBrief: "einer je Node",
+    settled: (count) => (count === 0 ? "keine Pods" : count === 1 ? "bereit" : "alle bereit"),
     bar: "Workload im Fokus",
     none: "Keine Workloads",
     failing: (count) => `${plural(count, "weiterer Workload", "weitere Workloads")} mit Problem`,
     actionsOf: (name) => `Aktionen für ${name}…`,
     inEtcd: (kind) => `${kind}, in etcd`,
     perNode: "einer je passendem Node",
+    noEligibleNode: "kein passender Node",
     autoscaler: "Autoscaler",
     cpu: (usage, target) => `CPU ${usage === undefined ? "unbekannt" : `${usage} %`}, Ziel ${target} %`,
     controller: (kind) => `${kind}-Controller`,

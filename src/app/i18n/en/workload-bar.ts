@@ -10,13 +10,6 @@ const ABSENT: Readonly<Record<string, string>> = {
 export const workloadBar = {
   ledger: {
     title: "Workloads",
-    milestones: {
-      desired: "Desired",
-      created: "Created",
-      scheduled: "Scheduled",
-      running: "Running",
-      ready: "Ready",
-    },
     /** Each follows a number. */
     counted: {
       desired: "desired",
@@ -27,24 +20,16 @@ export const workloadBar = {
       responding: "responding",
       reported: "reported",
     },
-    phrase: (milestone: string, count: number, owner: string) =>
-      `${milestone}: ${plural(count, "pod")} (${owner})`,
     expand: (name: string) => `Milestones of ${name}`,
-    /** The owners of the milestones in the workload bar. */
-    by: {
-      desired: "in etcd",
-      created: "by controller",
-      scheduled: "by scheduler",
-      running: "by kubelets",
-      ready: "by probes",
-    },
-    perNodeBrief: "one per node",
+    /** Replaces the milestones while they all equal the desired count. */
+    settled: (count: number): string => (count === 0 ? "no pods" : count === 1 ? "ready" : "all ready"),
     bar: "Focused workload",
     none: "No workloads",
     failing: (count: number) => `${plural(count, "other workload")} with a problem`,
     actionsOf: (name: string) => `Actions for ${name}…`,
     inEtcd: (kind: string) => `${kind}, in etcd`,
     perNode: "one for each eligible node",
+    noEligibleNode: "no eligible node",
     autoscaler: "autoscaler",
     cpu: (usage: number | undefined, target: number) =>
       `CPU ${usage === undefined ? "unknown" : `${usage} %`}, target ${target} %`,

@@ -10,6 +10,7 @@ import { milestoneReason } from "../../i18n/milestones";
 import { applyDelta, fromSnapshot, podsSelector } from "../core/scene/indexed-scene";
 import { areUsersPodsOff } from "../core/scene/user-services";
 import { lookOf } from "../views/shared/kit/pod-state";
+import { barNotesOf, notesOf, settledTextOf } from "../views/workload-cards/card-content";
 import { milestonesOf, tallyOf } from "../views/workload-cards/milestones";
 
 const WEB = "Deployment/default/web";
@@ -31,6 +32,20 @@ function start() {
       )
       .join(" ");
   }
+  /** The bar's words in place of the milestones, or "…" for the milestones, and its notes. */
+  function bar(id = WEB): string {
+    const { hosts, workloads, pods: all, problems } = builder.snapshot();
+    const workload = workloads[id];
+    if (!workload) throw new Error(`no ${id}`);
+    const pods = workload.pods.flatMap((uid) => all[uid] ?? []);
+    const milestones = milestonesOf(workload, tallyOf(workload, pods, true), problems).map((milestone) => {
+      const reason = milestone.cause && milestoneReason(milestone.cause, hosts);
+      const context = { reason, pending: workload.want, problems, truth: true };
+      return { ...milestone, notes: notesOf({ workload, pods, milestone }, context) };
+    });
+    const notes = barNotesOf(workload, pods, milestones).map(({ text }) => text);
+    return [settledTextOf(workload, pods, milestones) ?? "…", ...notes].join("; ");
+  }
   /** The distinct cards until the condition holds. */
   function cardsUntil(isDone: (last: string) => boolean): readonly string[] {
     const seen = [card()];
@@ -46,6 +61,7 @@ function start() {
     builder,
     terminal,
     card,
+    bar,
     cardsUntil,
     shell: (line: string) => void terminal.type(line).finish(300),
   };
@@ -58,6 +74,32 @@ it("moves the gap down the rows when scaling up, and stops at Created when scali
   expect(cardsUntil((card) => card === "4 4 4 4 4")).toEqual(up);
   terminal.type("kubectl scale deploy/web --replicas 3");
   expect(cardsUntil((card) => card === "3 3 3 3 3")).toEqual(["4 4 4 4 4", "3 [4] 4 4 4", "3 3 3 3 3"]);
+});
+
+it.each([
+  ["scale deploy/web --replicas 4; sleep 20", /^all ready$/],
+  ["scale deploy/web --replicas 1; sleep 40", /^ready$/],
+  ["scale deploy/web --replicas 0; sleep 0.1", /^…; 3 Terminating$/],
+  ["scale deploy/web --replicas 0; sleep 40", /^no pods$/],
+  [
+    "autoscale deploy/web --min 3 --max 5 --cpu 50%; sleep 40",
+    /^all ready; autoscaler: CPU .*, target 50 %$/,
+  ],
+  [
+    "set image deploy/web '*=missing'; sleep 40",
+    /^…; \w*ImagePull\w*; Rollout: 3 old, 1 new; At most 4 pods/,
+  ],
+])("folds the milestones only at rest, after kubectl %s", (line, expected) => {
+  const { shell, bar } = start();
+  shell(`kubectl ${line}`);
+  expect(bar()).toMatch(expected);
+});
+
+it("keeps the milestones unfolded for a failure that changes no count yet", () => {
+  const { harness, bar } = start();
+  harness.do({ type: "stop-component", host: "master-1", component: "kube-scheduler" });
+  harness.run(30 * SECOND);
+  expect(bar()).toBe("…; no scheduler");
 });
 
 const PROBE =

@@ -83,7 +83,7 @@ function Actions({ entity, described }: { readonly entity: Entity; readonly desc
     <>
       <b
         translate="no"
-        className="mono overflow-hidden text-ellipsis phone:block phone:text-[12.5px] phone:whitespace-nowrap"
+        className="mono overflow-hidden text-ellipsis phone:block phone:text-sm phone:whitespace-nowrap"
         title={name}
       >
         {name}

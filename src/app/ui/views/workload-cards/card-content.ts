@@ -90,8 +90,6 @@ export interface RowInput {
 export function ownerOf({ workload, pods, milestone }: RowInput): {
   icon: string;
   label: string;
-  /** Replaces the usual short form of the label. */
-  brief?: string;
   place?: InsidePlace;
 } {
   const { ledger, stage } = text;
@@ -104,14 +102,8 @@ export function ownerOf({ workload, pods, milestone }: RowInput): {
     case "desired": {
       const loop = "horizontal-pod-autoscaler-controller";
       if (workload.autoscaler && !workload.autoscaler.isDisabled)
-        return {
-          icon: "autoscaler",
-          label: ledger.autoscaler,
-          brief: ledger.autoscaler,
-          place: { component, loop },
-        };
-      if (kind === "DaemonSet")
-        return { icon: component, label: ledger.perNode, brief: ledger.perNodeBrief, place };
+        return { icon: "autoscaler", label: ledger.autoscaler, place: { component, loop } };
+      if (kind === "DaemonSet") return { icon: component, label: ledger.perNode, place };
       return { icon: "kubectl", label: ledger.inEtcd(workload.kind) };
     }
     case "created":
@@ -119,7 +111,7 @@ export function ownerOf({ workload, pods, milestone }: RowInput): {
     case "scheduled": {
       const icon = "kube-scheduler";
       return pod?.scheduler
-        ? { icon, label: pod.scheduler, brief: pod.scheduler }
+        ? { icon, label: pod.scheduler }
         : { icon, label: stage.parts[icon], place: { component: icon } };
     }
     case "running":
@@ -178,25 +170,61 @@ export function revisionsOf({ rolling }: WorkloadView, pods: readonly PodView[])
   return rolling || countOf("old") > 0 ? text.ledger.revisions(countOf("old"), countOf("new")) : undefined;
 }
 
-/** Adds an autoscaler's name, a rollout, and the terminating pods, which no count includes. Failures come first. */
+/** A milestone with the lines below its owner. */
+export interface NotedMilestone extends Milestone {
+  readonly notes: readonly Note[];
+}
+
+const terminatingOf = (pods: readonly PodView[]): number =>
+  pods.filter(({ look }) => look === "terminating").length;
+
+const TONE_ORDER = ["bad", "warn", undefined] as const;
+
+/**
+ * The notes beside the bar's milestones, failures first. Adds an autoscaler's name, a rollout, and the terminating pods,
+ * which no count includes.
+ */
 export function barNotesOf(
-  { workload, pods, milestone: { name } }: RowInput,
-  notes: readonly Note[],
+  workload: WorkloadView,
+  pods: readonly PodView[],
+  milestones: readonly NotedMilestone[],
 ): readonly Note[] {
-  const isAutoscaled = name === "desired" && workload.autoscaler && !workload.autoscaler.isDisabled;
-  const all = notes.map((note, at) =>
-    isAutoscaled && at === 0 ? { text: `${text.ledger.autoscaler}: ${note.text}` } : note,
-  );
-  const { kind, rolling, maxTotal, minAvailable } = workload;
+  const { ledger } = text;
+  const { kind, rolling, maxTotal, minAvailable, autoscaler, want } = workload;
+  const own = milestones
+    .flatMap(({ notes }) => notes)
+    .map((note, at) =>
+      at === 0 && autoscaler && !autoscaler.isDisabled
+        ? { text: `${ledger.autoscaler}: ${note.text}` }
+        : note,
+    );
   const hasLimits = rolling && kind === "Deployment";
-  const terminating = rolling ? 0 : pods.filter(({ look }) => look === "terminating").length;
+  const terminating = rolling ? 0 : terminatingOf(pods);
   const added = [
-    name === "running" && terminating > 0 && text.ledger.terminating(terminating),
-    name === "created" && revisionsOf(workload, pods),
-    name === "created" && hasLimits && text.ledger.maxTotal(maxTotal),
-    name === "ready" && hasLimits && text.ledger.minAvailable(minAvailable),
-  ].flatMap((line) => (line ? { text: line } : []));
-  return [...all, ...added].toSorted(
-    (a: Note, b: Note) => Number(b.tone === "bad") - Number(a.tone === "bad"),
-  );
+    terminating > 0 && ledger.terminating(terminating),
+    revisionsOf(workload, pods),
+    hasLimits && ledger.maxTotal(maxTotal),
+    hasLimits && ledger.minAvailable(minAvailable),
+    kind === "DaemonSet" && (want === 0 ? ledger.noEligibleNode : ledger.perNode),
+  ].flatMap((line): Note[] => (line ? [{ text: line }] : []));
+  const all = [...own, ...added];
+  return all
+    .filter((note, at) => all.findIndex((other) => other.text === note.text) === at)
+    .toSorted((a, b) => TONE_ORDER.indexOf(a.tone) - TONE_ORDER.indexOf(b.tone));
+}
+
+/** The words that can replace the milestones; undefined while a count differs, or anything changes or fails. */
+export function settledTextOf(
+  workload: WorkloadView,
+  pods: readonly PodView[],
+  milestones: readonly NotedMilestone[],
+): string | undefined {
+  const { want, believedReady, progress } = workload;
+  const isSettled =
+    progress.state !== "terminating" &&
+    believedReady === want &&
+    terminatingOf(pods) === 0 &&
+    revisionsOf(workload, pods) === undefined &&
+    milestones.every(({ count, notes }) => count === want && notes.every(({ tone }) => !tone));
+  return isSettled ? text.ledger.settled(want) : undefined;
 }

@@ -76,8 +76,8 @@ function ByNamespace({ ids }: { readonly ids: readonly string[] }): ReactNode {
   const inPlace = (place: string): readonly string[] => ids.filter((_, at) => places[at] === place);
   const named = [...new Set(places)].filter((place) => place !== "").toSorted(compareText);
   const [first, ...others] = named.map((place) => (
-    <section key={place} className="in-namespace" aria-label={place}>
-      <h3>{place}</h3>
+    <section key={place} className="mb-2.5" aria-label={place}>
+      <h3 className="mt-0 mb-1.5 text-[1em] font-semibold">{place}</h3>
       <Rows ids={inPlace(place)} />
     </section>
   ));
@@ -114,7 +114,7 @@ function SystemRows({ ids }: { readonly ids: readonly string[] }): ReactNode {
 }
 
 export const AddButton = (): ReactNode => (
-  <Button className="add-object" data-action="add" onClick={() => perform(addAction)}>
+  <Button className="add-object flex-none text-[1em]" data-action="add" onClick={() => perform(addAction)}>
     <Plus size="1em" aria-hidden /> {text.menu.add}
   </Button>
 );

@@ -49,7 +49,7 @@ function WantField(props: { readonly workload: WorkloadView; readonly wanted: nu
 export function Scaler({ workload }: { readonly workload: WorkloadView }): ReactNode {
   const wanted = useTargetReplicas(workload);
   return (
-    <span className="scaler" data-scaler={workload.id} tabIndex={-1}>
+    <span className="scaler flex items-center" data-scaler={workload.id} tabIndex={-1}>
       <Button
         icon
         small

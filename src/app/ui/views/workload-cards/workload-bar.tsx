@@ -1,4 +1,4 @@
-/** The bar above the view: the focused workload's name, its scaling control, and its milestones from left to right. */
+/** The bar above the view: the focused workload's name, its scaling control, and its state. */
 import { clsx } from "clsx";
 import type { ReactNode } from "react";
 import { text } from "../../../i18n/text";
@@ -8,9 +8,9 @@ import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { entityHandlers } from "../selection/entity";
 import { isBatch, useFocusedWorkload } from "../shared/focused-workload";
 import { useSelected } from "../shared/use-scene";
+import { BarMilestones } from "./bar-milestones";
 import { AddButton, useIsUnbuilt, WorkloadRow } from "./ledger";
-import { MilestoneRows } from "./milestone-rows";
-import { Desired, JobSummary, ProgressNote, Summary, usePods, useTally } from "./workload-card";
+import { Desired, JobSummary, ProgressNote } from "./workload-card";
 import { ListButton, useWorkloadList, WorkloadList, type List } from "./workload-list";
 
 interface FocusedProps {
@@ -19,41 +19,37 @@ interface FocusedProps {
 }
 
 function Focused({ workload, list }: FocusedProps): ReactNode {
-  const pods = usePods(workload);
-  const tally = useTally(workload, pods);
   const isSelected = useSelected("workload", workload.id);
+  const epoch = useCluster((state) => state.epoch);
   return (
     <div className="bar-workload" data-workload={workload.id}>
       <div className={clsx("bar-head", isSelected && "selected")}>
-        <div>
-          <ListButton workload={workload} list={list} />
-          {!isBatch(workload) && <Desired workload={workload} />}
-        </div>
-        <ProgressNote workload={workload} />
+        <ListButton workload={workload} list={list} />
+        {!isBatch(workload) && <Desired workload={workload} />}
       </div>
       {isBatch(workload) ? (
-        <JobSummary workload={workload} />
+        <div className="bar-notes">
+          <JobSummary workload={workload} />
+          <ProgressNote workload={workload} />
+        </div>
       ) : (
-        <>
-          <Summary workload={workload} milestones={tally.rows} hidden />
-          <MilestoneRows workload={workload} pods={pods} tally={tally} isInBar />
-        </>
+        <BarMilestones key={`${epoch} ${workload.id}`} workload={workload} />
       )}
     </div>
   );
 }
 
-export function WorkloadBar(_props: { readonly isLow?: boolean }): ReactNode {
+export function WorkloadBar(): ReactNode {
   const list = useWorkloadList();
   const workload = useCluster((state) => sceneOf(state)?.workloads[list.focused]);
   const isUnbuilt = useIsUnbuilt();
   const isStarting = useCluster((state) => sceneOf(state) === null);
   return (
-    <section className="workload-bar" aria-label={text.ledger.bar} data-one-line {...entityHandlers}>
+    <section className="workload-bar" aria-label={text.ledger.bar} {...entityHandlers}>
       {workload ? (
         <Focused workload={workload} list={list} />
       ) : (
-        <div className="bar-workload" data-empty>
+        <div className="bar-workload pl-[0.5em] text-mut">
           {!isStarting && <ListButton list={list} />}
           {!isUnbuilt && <AddButton />}
         </div>

@@ -17,7 +17,7 @@ import { useWorkloadLetter } from "../shared/workload-letters";
 import { entityMark } from "../selection/entity";
 import { useTruth } from "../shared/use-scene";
 import { jobSummaryOf, progressNoteOf, qualifiersOf, summaryOf } from "./card-content";
-import { MilestoneRows, NOTE_LOOKS, Rollout } from "./milestone-rows";
+import { MilestoneRows, NOTE_LOOKS, Rollout, useMilestones } from "./milestone-rows";
 import { Scaler } from "./scaler";
 
 interface OfWorkload {
@@ -84,9 +84,7 @@ export function JobSummary({ workload }: OfWorkload): ReactNode {
     nextRunAt === undefined ? "" : spanText(nextRunAt - (sceneOf(state)?.time ?? 0)),
   );
   return (
-    <p className="job-summary">
-      {summary} {wait && <span className="block">{text.ledger.nextRun(wait)}</span>}
-    </p>
+    <p className="job-summary text-mut">{wait ? `${summary} · ${text.ledger.nextRun(wait)}` : summary}</p>
   );
 }
 
@@ -138,34 +136,31 @@ export const Desired = ({ workload }: OfWorkload): ReactNode => (
     {isScalable(workload.kind) ? (
       <Scaler workload={workload} />
     ) : (
-      <b className="px-1 text-[1.4em]">{workload.want}</b>
+      <b className="px-1 text-largest">{workload.want}</b>
     )}
   </span>
-);
-
-interface ExpandProps extends OfWorkload {
-  readonly isOpen: boolean;
-  readonly onToggle: () => void;
-}
-
-export const ExpandButton = ({ workload, isOpen, onToggle }: ExpandProps): ReactNode => (
-  <Button
-    icon
-    small
-    tone="plain"
-    className="-mr-1 ml-1 flex-none aria-expanded:rotate-180"
-    label={text.ledger.expand(workload.name)}
-    aria-expanded={isOpen}
-    data-action="milestones"
-    onClick={onToggle}
-  >
-    <ChevronDown size="1.2em" />
-  </Button>
 );
 
 export function useTally(workload: WorkloadView, pods: readonly PodView[]): Tally {
   const truth = useTruth();
   return useMemo(() => tallyOf(workload, pods, truth), [workload, pods, truth]);
+}
+
+function Details({
+  workload,
+  pods,
+  tally,
+}: OfWorkload & { readonly pods: readonly PodView[]; readonly tally: Tally }): ReactNode {
+  const pending = usePendingReplicas((byWorkload) => byWorkload[workload.id]) ?? workload.want;
+  const milestones = useMilestones({ workload, pods }, tally, pending);
+  return (
+    <>
+      <div className="milestone-rows">
+        <MilestoneRows workload={workload} pods={pods} milestones={milestones} />
+      </div>
+      <Rollout workload={workload} pods={pods} />
+    </>
+  );
 }
 
 export function WorkloadCard({ workload }: OfWorkload): ReactNode {
@@ -179,16 +174,22 @@ export function WorkloadCard({ workload }: OfWorkload): ReactNode {
         <Summary workload={workload} milestones={tally.rows} hidden={isOpen} />
         <span className="flex items-center">
           <Desired workload={workload} />
-          <ExpandButton workload={workload} isOpen={isOpen} onToggle={() => setIsOpen(!isOpen)} />
+          <Button
+            icon
+            small
+            tone="plain"
+            className="-mr-1 ml-1 flex-none aria-expanded:rotate-180"
+            label={text.ledger.expand(workload.name)}
+            aria-expanded={isOpen}
+            data-action="milestones"
+            onClick={() => setIsOpen(!isOpen)}
+          >
+            <ChevronDown size="1.2em" />
+          </Button>
         </span>
       </div>
       <ProgressNote workload={workload} />
-      {isOpen && (
-        <>
-          <MilestoneRows workload={workload} pods={pods} tally={tally} />
-          <Rollout workload={workload} pods={pods} />
-        </>
-      )}
+      {isOpen && <Details workload={workload} pods={pods} tally={tally} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
 /** The name in the workload bar, and the list of the other workloads that it opens. */
 import { ChevronDown, X } from "lucide-react";
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import type { KeyboardEvent as ReactKeyboardEvent, MouseEvent, ReactNode, SyntheticEvent } from "react";
 import { text } from "../../../i18n/text";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
@@ -15,6 +15,7 @@ import { WorkloadSign } from "../shared/kit/workload-sign";
 import { useWorkloadLetter } from "../shared/workload-letters";
 import { Ledger } from "./ledger";
 import { Rollout } from "./milestone-rows";
+import { useDismiss } from "./use-dismiss";
 import { usePods, useQualifier } from "./workload-card";
 
 export interface List {
@@ -37,32 +38,10 @@ export function useWorkloadList(): List {
   const [held, setHeld] = useState<string>();
   const isOpen = held !== undefined;
   const kept = useCluster((state) => sceneOf(state)?.workloads[held ?? ""]?.id);
-  useEffect(() => {
-    if (!isOpen) return undefined;
-    const controller = new AbortController();
-    const options = { capture: true, signal: controller.signal };
-    const closeOutside = ({ target }: Event): void => {
-      if (
-        target instanceof Element &&
-        !target.closest(`#${LIST_ID}, ${BUTTON}, .menu, .bar-workload :focus-visible`)
-      )
-        setHeld(undefined);
-    };
-    const onKey = (event: KeyboardEvent): void => {
-      if (event.key !== "Escape" || document.querySelector(".want-field[data-typed]")) return;
-      event.preventDefault();
-      event.stopPropagation();
-      close();
-    };
-    const close = (): void => {
-      returnFocus();
-      setHeld(undefined);
-    };
-    document.addEventListener("pointerdown", closeOutside, options);
-    document.addEventListener("focusin", closeOutside, options);
-    window.addEventListener("keydown", onKey, options);
-    return () => controller.abort();
-  }, [isOpen]);
+  useDismiss(isOpen, `#${LIST_ID}, ${BUTTON}, .menu, .bar-workload :focus-visible`, (isByKey) => {
+    if (isByKey) returnFocus();
+    setHeld(undefined);
+  });
   return { focused: kept ?? focused, isOpen, setOpen: (opens) => setHeld(opens ? focused : undefined) };
 }
 
@@ -97,7 +76,7 @@ export function ListButton({ workload, list }: ListProps): ReactNode {
   return (
     <button
       type="button"
-      className="bar-name"
+      className="bar-name flex min-h-[1.5em] min-w-0 items-center gap-[0.2em] font-semibold *:not-[span]:flex-none"
       data-entity={workload && entityMark("workload", workload.id)}
       data-action="workloads"
       title={workload && `${workload.kind} ${workload.name}`}
@@ -112,15 +91,20 @@ export function ListButton({ workload, list }: ListProps): ReactNode {
     >
       {sign !== "" && <WorkloadSign sign={sign} />}
       {workload ? (
-        <span translate="no" className="mono">
-          {workload.name} {qualifier && <small>{qualifier}</small>}
+        <span translate="no" className="mono max-w-[11em] truncate">
+          {workload.name}{" "}
+          {qualifier && <small className="font-sans text-[1em] font-normal text-mut">{qualifier}</small>}
         </span>
       ) : (
         text.ledger.none
       )}
       <ChevronDown size="0.9em" aria-hidden />
       {failing > 0 && (
-        <b role="img" aria-label={text.ledger.failing(failing)} data-failing={failing}>
+        <b
+          className="flex items-center rounded-sm bg-bad pr-[0.25em] pl-[0.1em] text-bg"
+          role="img"
+          aria-label={text.ledger.failing(failing)}
+        >
           <X size="0.8em" strokeWidth={3.5} aria-hidden />
           {failing}
         </b>
@@ -150,13 +134,17 @@ export function WorkloadList({ workload, list }: ListProps): ReactNode {
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- it only delegates for its buttons
     <div
       id={LIST_ID}
-      className="workload-list"
+      className="workload-list bar-dropdown"
       hidden={!list.isOpen}
       onClickCapture={onClickCapture}
       onKeyDown={keepButtonKeys}
     >
       {workload && (
-        <Button data-action="workload-actions" onClick={() => select({ kind: "workload", id: workload.id })}>
+        <Button
+          className="mb-1"
+          data-action="workload-actions"
+          onClick={() => select({ kind: "workload", id: workload.id })}
+        >
           {text.ledger.actionsOf(workload.name)}
         </Button>
       )}
