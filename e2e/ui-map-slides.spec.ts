@@ -57,7 +57,7 @@ test("a slide tells dead etcd members from the living one, and fits a phone and 
     "solid",
   );
 
-  const map = page.locator(".compact-map .cluster");
+  const map = page.locator(".framed-map .cluster");
   for (const size of [
     { width: 390, height: 760 },
     { width: 683, height: 384 },
@@ -85,7 +85,7 @@ test("a phone numbers the watch and the writes of a step, and they cross no text
     { width: 844, height: 390 },
   ]) {
     await page.setViewportSize(size);
-    await expect(page.locator(".compact-map .arrow-number")).toHaveText(["1", "2", "3"]);
+    await expect(page.locator(".framed-map .arrow-number")).toHaveText(["1", "2", "3"]);
     await expect.poll(() => page.evaluate(findCoveredText)).toEqual([]);
   }
 });

@@ -186,7 +186,7 @@ test("compares two branches side by side, and shows their differences", SOAK, as
   const [here, there] = [page.locator(".half").first(), page.locator(".half").last()];
   await expect(here.locator('[data-host="master-3"]')).toHaveAttribute("data-actual", "off");
   await expect(there.locator('[data-host="worker-2"]')).toHaveAttribute("data-actual", "off");
-  await expect(there.locator('[data-host="worker-2"] .no-power')).toBeVisible();
+  await expect(there.locator('[data-host="worker-2"] [data-outage]')).toHaveText("no power");
   await expect(there.locator('[data-host="master-3"]')).toHaveAttribute("data-actual", "on");
   await expect(page.getByRole("row", { name: /^nodes ready/ })).toContainText("5/6");
   const top = async (half: Locator) => (await half.locator("[data-host]").first().boundingBox())?.y;

@@ -3,16 +3,6 @@
 export const phoneMap = {
   machine: { drained: "drained", uncordon: "Uncordon" },
   phone: {
-    etcd: {
-      leader: "etcd leader",
-      follower: "etcd follower",
-      candidate: "candidate",
-      "pre-candidate": "candidate",
-      learner: "etcd learner",
-    },
-    noEtcd: "etcd stopped",
-    leads: (parts: string) => `leads: ${parts}`,
-    outside: "Outside",
     pullPlug: "Power off",
   },
 };

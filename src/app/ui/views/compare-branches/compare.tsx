@@ -20,7 +20,7 @@ import { closeLayer, setDock } from "../../core/navigation/navigation";
 import "./compare.css";
 import { differences } from "./differences";
 import { entityHandlers } from "../selection/entity";
-import { PhoneMachines } from "../machines/phone-stage";
+import { ScrollingMap } from "../machines/phone-stage";
 import { useProblems } from "../../core/scene/problems";
 
 const SYNC_INTERVAL_MS = 200;
@@ -84,8 +84,8 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
           </Button>
         )}
       </header>
-      <div className="contents" inert={other}>
-        <PhoneMachines />
+      <div className="cluster" translate="no" inert={other}>
+        <ScrollingMap />
       </div>
       <p className="sentence">{caption && formatCaption(caption).sentence}</p>
     </section>

@@ -6,7 +6,7 @@ import { lazyComponent } from "../../core/components/lazy-component";
 import { preloadable, type Preloadable } from "../../core/components/preloadable";
 import type { DrawnView } from "../../core/navigation/layers";
 import { Addresses } from "../machines/addresses/lazy-addresses";
-import { CompactMap } from "../machines/phone/lazy-compact-map";
+import { FramedMap } from "../machines/phone/lazy-framed-map";
 import { PhoneStage } from "../machines/phone-stage";
 import { SlideBody } from "./slide-parts";
 import type { SlideScreenProps } from "./slide-screen";
@@ -62,7 +62,7 @@ export function preloadSlideViews(tour: Preloadable<object>): void {
     Inside.preload?.(),
     tour.preload?.(),
     Addresses.preload?.(),
-    CompactMap.preload?.(),
+    FramedMap.preload?.(),
     SlideBody.preload?.(),
   ]);
 }

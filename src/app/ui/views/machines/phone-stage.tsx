@@ -11,36 +11,23 @@ import { Addresses } from "./addresses/lazy-addresses";
 import { Placement } from "./placement/lazy-placement";
 import { useShowsPlacement } from "./placement/use-shows-placement";
 import { Ledger } from "../workload-cards/ledger";
-import { OutsideCard } from "./cards/outside-card";
-import { PhoneServices } from "./phone/phone-services";
 import { SelectionBar } from "../selection/selection-bar";
 import { useApplyHighlight, useHighlight } from "../selection/use-highlight";
 import { useMapKeys } from "../shared/use-map-keys";
 import { useHoverHighlight } from "../selection/use-pointed";
 import { useShowsAddresses } from "../../core/settings/map-details";
-import { useIsCompact } from "./use-is-compact";
-import { CompactMap } from "./phone/lazy-compact-map";
-import { Masters, Workers } from "./phone/machines";
+import { useBoard } from "../../core/session/board";
+import { useIsFramed } from "./use-is-framed";
+import { FramedMap } from "./phone/lazy-framed-map";
+import { PhoneMap } from "./phone/phone-map";
 import { useScrolling } from "./phone/use-scrolling";
 
-function Outside(): ReactNode {
-  const cloud = useCluster((state) => sceneOf(state)?.cloud.present ?? false);
+/** The map at the font of its parent, which scrolls. */
+export function ScrollingMap({ outside }: { readonly outside?: readonly string[] }): ReactNode {
+  const isTaught = useBoard(({ board }) => board !== null && !board.isSlide);
   return (
-    <div className="beyond">
-      <h2>{text.phone.outside}</h2>
-      <OutsideCard id="users" />
-      {cloud && <OutsideCard id="cloud" />}
-    </div>
-  );
-}
-
-/** Renders only the machines, pods and Services. */
-export function PhoneMachines(): ReactNode {
-  return (
-    <div className="cluster" translate="no">
-      <Masters actor="" />
-      <Workers />
-      <PhoneServices />
+    <div className="picture-content phone-map">
+      <PhoneMap mode={isTaught ? "lesson" : "app"} {...(outside && { outside })} />
     </div>
   );
 }
@@ -66,16 +53,16 @@ interface PhoneStageProps {
 export function PhoneStage({ caption, first, children }: PhoneStageProps): ReactNode {
   const root = useRef<HTMLElement>(null);
   const cluster = useRef<HTMLDivElement>(null);
-  const isCompact = useIsCompact();
+  const isFramed = useIsFramed();
   useMapKeys(cluster);
   useHoverHighlight();
   const showsAddresses = useShowsAddresses();
   const showsPlacement = useShowsPlacement();
   const isReplaced = showsAddresses || showsPlacement;
   const lit = useHighlight();
-  useApplyHighlight(root, isReplaced || isCompact ? null : lit);
+  useApplyHighlight(root, isReplaced || isFramed ? null : lit);
   useScrolling(cluster, lit);
-  const actor = lit?.captions.length === 1 ? lit.captions[0]?.path?.[0] : undefined;
+  const hasCloud = useCluster((state) => sceneOf(state)?.cloud.present === true);
   // Mount from the top down, so that incremental rendering does not shift content.
   const hasMap = useCluster((state) => listsOf(state).masters.length > 0) && !isReplaced;
   return (
@@ -84,7 +71,7 @@ export function PhoneStage({ caption, first, children }: PhoneStageProps): React
       ref={root}
       id="stage"
       data-view="machines"
-      className={clsx("stage phone-stage", isCompact && "compact-map")}
+      className={clsx("stage phone-stage", isFramed && "framed-map")}
       aria-label={text.stage.label}
       tabIndex={-1}
       {...entityHandlers}
@@ -95,20 +82,13 @@ export function PhoneStage({ caption, first, children }: PhoneStageProps): React
       <div ref={cluster} className="cluster" translate="no">
         {showsAddresses && <Addresses stage={root} isSmall />}
         {showsPlacement && <Placement isSmall />}
-        {hasMap && isCompact && <CompactMap stage={root} />}
-        {hasMap && !isCompact && (
+        {hasMap && isFramed && <FramedMap stage={root} />}
+        {hasMap && !isFramed && (
           <>
             {first}
-            <Masters actor={actor ?? ""} />
-            <Staggered>
-              <Workers />
-              <PhoneServices />
-            </Staggered>
-            <Staggered>
+            <ScrollingMap outside={hasCloud ? ["users", "cloud"] : ["users"]} />
+            <Staggered last>
               <Ledger />
-            </Staggered>
-            <Staggered>
-              <Outside />
             </Staggered>
           </>
         )}

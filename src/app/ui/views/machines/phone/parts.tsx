@@ -1,136 +1,104 @@
-/** The components on a phone's machine cards. */
-import { clsx } from "clsx";
+/** The components on the phone's map. */
 import type { ReactNode } from "react";
-import { useShallow } from "zustand/react/shallow";
-import { useBoard, type BoardState } from "../../../core/session/board";
-import { useNavigation } from "../../../core/navigation/navigation";
+import { text } from "../../../../i18n/text";
+import type { ProcessView } from "../../../../worker/protocol/protocol";
 import { ComponentIcon } from "../../../core/components/component-icon";
 import { Crown } from "../../../core/components/glyphs";
-import { text } from "../../../../i18n/text";
-import { useCluster } from "../../../core/scene/cluster-store";
-import type { HostView } from "../../../../worker/protocol/protocol";
-import { keepFocus } from "../cards/empty-slot";
-import { isStopped, processAttributes, processDisplayName } from "../cards/process-attributes";
-import { MASTER_PARTS, NODE_PARTS } from "../layout/card-plans";
-import { ProcessBox } from "../cards/process-box";
-import { useSelectedOf, useTruth } from "../../shared/use-scene";
+import { useInstance } from "../../loops/use-instance";
+import { Card } from "../../shared/kit/card";
+import { useSceneBefore } from "../../shared/kit/changes";
 import { isRunning } from "../../shared/kit/machine-state";
+import { useHost, useSelected, useTruth } from "../../shared/use-scene";
+import { EmptySlot, keepFocus } from "../cards/empty-slot";
+import {
+  isStopped,
+  processAttributes,
+  processDisplayName,
+  summaryAttributes,
+  transitionText,
+} from "../cards/process-attributes";
 import { MemberValue } from "../etcd/member";
+import { MASTER_PARTS } from "../layout/card-plans";
+import type { Mode } from "./mode";
 
-/** The characters that fit a master's card. */
-const COPY_LETTERS = 15;
+/** The characters of an etcd member's value that fit a master's card. */
+const COPY_LETTERS = 13;
 
-export function Etcd({ host }: { readonly host: HostView }): ReactNode {
-  const truth = useTruth();
-  const selected = useSelectedOf("process");
-  const process = host.processes.find(({ name }) => name === "etcd");
-  const { etcd } = host;
-  if (!process) return null;
-  const dead = truth && isStopped(process);
-  if (process.stopping ?? (dead && !host.learner && (process.stopped ?? process.starting)))
-    return <ProcessBox process={process} rect={undefined} form="small" />;
-  const leads = !dead && etcd?.role === "leader";
-  return (
-    <button ref={keepFocus} type="button" {...processAttributes(process, dead, process.id === selected)}>
-      <span className={clsx("named", leads && "lead")}>
-        {leads ? <Crown /> : <ComponentIcon name="etcd" />}
-        {dead && process.frozen
-          ? `etcd ${text.stage.frozen}`
-          : host.learner
-            ? text.phone.etcd.learner
-            : dead || !etcd
-              ? text.phone.noEtcd
-              : text.phone.etcd[etcd.role]}
-      </span>
-      {host.learner ? (
-        <span>{host.learner.percent} %</span>
-      ) : (
-        <MemberValue host={host.id} letters={COPY_LETTERS} />
-      )}
-    </button>
-  );
+interface PartProps {
+  readonly process: ProcessView;
+  readonly mode: Mode;
+  /** An `icon` has no name, and a `summary` stands for all instances of the component. */
+  readonly as?: "icon" | "summary";
 }
 
-/** Names the master's acting component, or else the components that are leaders. */
-export function MasterRole(props: { readonly host: HostView; readonly actor: string }): ReactNode {
-  const { host, actor } = props;
-  const acting = host.processes.find(({ id, name, alive }) => alive && id === actor && name !== "etcd");
-  const leading = host.processes.filter(
-    ({ name, role, alive }) => alive && role === "leading" && name !== "etcd",
-  );
-  const activity = host.operation
-    ? text.masters.operations[host.operation]
-    : acting && processDisplayName(acting.name);
-  // Both texts share a cell, so that the card keeps its height while a component acts.
-  return (
-    <span className="duty">
-      {leading.length > 0 && (
-        <span className={clsx(activity && "invisible")}>
-          {text.phone.leads(leading.map(({ name }) => processDisplayName(name)).join(", "))}
+export function Part({ process, mode, as }: PartProps): ReactNode {
+  const [truth, host] = [useTruth(), useHost(process.host)];
+  const was = useSceneBefore()?.hosts[process.host]?.processes.find(({ id }) => id === process.id);
+  const isSelected = useSelected("process", process.id);
+  const stateOf = (one: ProcessView): string => `${truth && isStopped(one)} ${one.role === "leading"}`;
+  const isDead = truth && isStopped(process);
+  // The machine's outage explains the component's state.
+  const isOff = truth && as !== "summary" && host !== undefined && !isRunning(host);
+  const isAbsent = isDead && (isOff || (process.stopped ?? process.starting) === true);
+  const isSlot = isDead && process.stopped === true;
+  const isMember = process.name === "etcd" && !as;
+  const noteOf = (): string => {
+    if (isDead && process.frozen) return text.stage.frozen;
+    if (isMember && host?.learner) return `${text.masters.learner} ${host.learner.percent} %`;
+    if (isMember && !isDead && host?.etcd?.role.endsWith("candidate")) return text.masters.roles.candidate;
+    return transitionText(process) || (isDead && !isAbsent && mode !== "framed" ? text.stage.down : "");
+  };
+  const note = isOff || as === "icon" ? "" : noteOf();
+  const part = (
+    <Card
+      as="button"
+      ref={keepFocus}
+      {...processAttributes(process, isDead, isSelected)}
+      {...(as === "summary" && summaryAttributes(process, isDead))}
+      className="phone-part"
+      data-slot={isSlot && mode === "framed" ? process.id : undefined}
+      isInactive={isAbsent}
+      isFailing={isDead && !isAbsent}
+      isSelected={isSelected}
+      change={was && !isOff && stateOf(was) !== stateOf(process) ? "changed" : undefined}
+    >
+      {as === "icon" ? <ComponentIcon name={process.name} /> : processDisplayName(process.name)}
+      {process.role === "leading" && !isDead && !as && (
+        <span className="lead">
+          <Crown size={14} />
         </span>
       )}
-      {activity && <b>{activity}</b>}
-    </span>
+      {note && <small>{note}</small>}
+      {isMember && mode !== "framed" && !isSlot && !note && (
+        <MemberValue host={process.host} letters={COPY_LETTERS} />
+      )}
+    </Card>
+  );
+  return isSlot && mode !== "framed" && as !== "icon" ? (
+    <EmptySlot process={process} rect={undefined}>
+      {part}
+    </EmptySlot>
+  ) : (
+    part
   );
 }
 
-interface PartsProps {
-  readonly parts: HostView["processes"];
-  readonly etcd?: HostView["etcd"];
+function ProviderPart({ name, mode }: { readonly name: string; readonly mode: Mode }): ReactNode {
+  const process = useInstance(name);
+  return process && <Part process={process} mode={mode} as="summary" />;
 }
 
-export function Parts({ parts, etcd }: PartsProps): ReactNode {
-  const isEmpty = useCluster((state) => state.config.empty === true);
-  return (
-    parts.length > 0 && (
-      <div className="parts" data-building={isEmpty || undefined}>
-        {parts.map((process) => (
-          <ProcessBox
-            key={process.id}
-            process={process}
-            rect={undefined}
-            form="small"
-            etcd={process.name === "etcd" ? etcd : undefined}
-          />
-        ))}
-      </div>
-    )
-  );
-}
-
-/** The ids of the machine's components that the lesson's step refers to. */
-function namedParts(host: HostView, { components = [], pointed }: BoardState): readonly string[] {
-  return host.processes
-    .filter(({ id, name }) =>
-      // As on the large stage, a master's node components appear only with their outline: they may be the answer.
-      host.kind === "master" && NODE_PARTS.some((part) => part === name)
-        ? pointed.includes(id)
-        : components.some((place) => place.component === name && (place.host ?? host.id) === host.id),
-    )
-    .map(({ id }) => id);
-}
-
-/** Tapping a running machine expands its components. Until then, it shows those that are stopped or in a lesson. */
-export function useParts(host: HostView | undefined): Record<"opened" | "inCard", HostView["processes"]> {
-  const truth = useTruth();
-  const parts =
-    host && (isRunning(host) || !truth) ? host.processes.filter(({ name }) => name !== "etcd") : [];
-  const named = useBoard(useShallow((state) => (host ? namedParts(host, state) : [])));
-  // In a cluster that is being built, components keep the places of their slots.
-  const isBuilding = useCluster((state) => state.config.empty === true);
-  const others = parts.filter(
-    ({ id, name }) =>
-      !named.includes(id) &&
-      !(isBuilding && (host?.kind === "worker" || MASTER_PARTS.some((part) => part === name))),
-  );
-  const isOpen = useNavigation(
-    ({ selected }) => selected?.id === host?.id || others.some(({ id }) => id === selected?.id),
-  );
-  const showsStopped = truth && !isBuilding && !isOpen && !host?.operation;
-  return {
-    opened: isOpen ? others : [],
-    inCard: parts.filter(
-      (part) => !others.includes(part) || (showsStopped && (part.stopping ?? isStopped(part))),
-    ),
-  };
-}
+/** A managed control plane, with each component drawn once. */
+export const ProviderParts = ({ mode }: { readonly mode: Mode }): ReactNode => (
+  <Card
+    as="section"
+    surface="zone"
+    className="phone-parts"
+    aria-label={text.stage.controlPlane}
+    data-provider
+  >
+    {MASTER_PARTS.map((name) => (
+      <ProviderPart key={name} name={name} mode={mode} />
+    ))}
+  </Card>
+);

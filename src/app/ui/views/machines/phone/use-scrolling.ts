@@ -1,4 +1,4 @@
-/** Scrolls the app's phone map to the subject of a caption, a selection or a lesson. */
+/** Scrolls the phone's map to the subject of a caption, a selection or a lesson. */
 import { useEffect, type RefObject } from "react";
 import { useBoard } from "../../../core/session/board";
 import { useAllMounted } from "../../../core/components/staggered";

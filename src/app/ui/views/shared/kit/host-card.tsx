@@ -13,7 +13,6 @@ import { isManaged } from "../../../core/settings/map-details";
 import { HostName, PowerButton } from "./machine";
 import { isRunning, nodeStatusText } from "./machine-state";
 import { FaultSigns, StartupTaint } from "./machine-status";
-import { ZoneLabel } from "./zone-label";
 
 interface HostProps {
   readonly host: HostView;
@@ -92,30 +91,6 @@ export function HostSigns({ host }: HostProps): ReactNode {
       )}
       {truth && host.faults && <FaultSigns faults={host.faults} />}
     </>
-  );
-}
-
-interface HostHeadProps extends HostProps {
-  /** Only the name fits, so omit size and status. */
-  readonly wordBelow?: boolean;
-  readonly children?: ReactNode;
-}
-
-/** Name, size, status, icons and power button on one line. */
-export function HostHead({ host, wordBelow = false, children }: HostHeadProps): ReactNode {
-  return (
-    <div className="card-head">
-      <HostName host={host} />
-      {!wordBelow && <HostSize host={host} />}
-      {!wordBelow && <NodeStatusLabel host={host} quiet={false} />}
-      <span className="aside">
-        <ZoneLabel host={host.id} />
-        {children}
-        <StartupTaint host={host} />
-        <HostSigns host={host} />
-        <PowerButton host={host} />
-      </span>
-    </div>
   );
 }
 

@@ -77,7 +77,7 @@ export function WorkerStrip(): ReactNode {
   const title = useCluster((state) => text.stage[isShared(state) ? "nodes" : "workers"]);
   return (
     <Card surface="zone" className={`${ROW} px-[0.6em] py-[0.25em]`}>
-      <b className={isProviders ? "mr-[0.4em] text-[1.2em]" : "mr-[0.4em] text-mut"}>
+      <b className={isProviders ? "mr-[0.4em] text-larger" : "mr-[0.4em] text-mut"}>
         {isProviders ? insideMessages().etcd.yourNodes : title}
       </b>
       <div className={`${ROW} flex-1 basis-[14em]`}>

@@ -1,4 +1,4 @@
-/** Draws the arrows of a step or a traced request on the compact map. */
+/** Draws the arrows of a step or a traced request on the framed map. */
 import { useCallback, type ReactNode } from "react";
 import { NODE_RULES } from "../../../../../shared/contracts/stage-symbols";
 import { afterFirst, firstPart } from "../../../../../shared/text/path";
@@ -9,7 +9,7 @@ import { podsOn } from "../../shared/use-scene";
 import { isAtLeft, isAtRight, numberPlace, routeInGutters, type End } from "./gutters";
 import { SERVICE_END, type Link } from "./step-links";
 
-const CARDS = ".picture-node, [data-provider], .compact-outside > *";
+const CARDS = ".picture-node, [data-provider], .beyond > *";
 
 const entity = (mark: string): string => `[data-entity="${CSS.escape(mark)}"]`;
 
@@ -40,7 +40,7 @@ function endOf(id: string, { parent, boxOf, em }: Measurement): End | undefined 
 
 function routeLinks(links: readonly Link[], measurement: Measurement): MeasuredArrow[] {
   const { parent, boxOf, em } = measurement;
-  const obstacles = [...parent.querySelectorAll(`${CARDS}, .compact-heading > *`)].flatMap(
+  const obstacles = [...parent.querySelectorAll(`${CARDS}, .phone-heading > *`)].flatMap(
     (one) => boxOf(one) ?? [],
   );
   const numbers: Point[] = [];
@@ -54,7 +54,7 @@ function routeLinks(links: readonly Link[], measurement: Measurement): MeasuredA
   });
 }
 
-export function CompactArrows({ links }: { readonly links: readonly Link[] }): ReactNode {
+export function StepArrows({ links }: { readonly links: readonly Link[] }): ReactNode {
   const route = useCallback((measurement: Measurement) => routeLinks(links, measurement), [links]);
   return links.length > 0 && <MeasuredArrows route={route} />;
 }

@@ -1,0 +1,32 @@
+/** The phone's map as the picture of a slide or figure: fitted into its frame, with the step's arrows. */
+import { useMemo, type ReactNode, type RefObject } from "react";
+import { firstPart } from "../../../../../shared/text/path";
+import { useUi } from "../../../core/settings/ui-store";
+import { useApplyHighlight, useHighlight } from "../../selection/use-highlight";
+import type { Form } from "../../shared/kit/forms";
+import { Frame } from "../../shared/kit/frame";
+import { PhoneMap, useColumns } from "./phone-map";
+import { StepArrows } from "./step-arrows";
+import { requestLinks, stepLinks } from "./step-links";
+
+/** The least width of a column of cards with its gap (em). */
+const COLUMN = 10.5;
+
+export function FramedMap({ stage }: { readonly stage: RefObject<HTMLElement | null> }): ReactNode {
+  const lit = useHighlight();
+  useApplyHighlight(stage, lit);
+  const request = useUi((state) => state.explained?.request);
+  const links = useMemo(() => (request ? requestLinks(request) : lit ? stepLinks(lit) : []), [request, lit]);
+  const { masters, workers } = useColumns();
+  const forms: Form[] = [
+    { name: "wide", w: COLUMN * Math.max(4, masters + workers) },
+    { name: "upright", w: COLUMN * Math.max(2, masters, workers), maxScale: 2 },
+  ];
+  const ends = links.flatMap(({ from, to }) => [from, to].map(firstPart));
+  return (
+    <Frame className="phone-map" forms={forms}>
+      <PhoneMap mode="framed" outside={["workstation", "users", ...ends]} />
+      <StepArrows links={links} />
+    </Frame>
+  );
+}
