@@ -43,6 +43,8 @@ export interface PodView {
   readonly name: string;
   /** The pod name without the template hash, for example `web-x7k2p`. */
   readonly shortName: string;
+  /** The tag of its first container's image: `latest` if it names none, or `@` and the start of its digest. */
+  readonly tag?: string;
   /** The pod's `spec.nodeName`, or "" while it is unscheduled. */
   readonly node: string;
   /** The ID of the pod's Deployment, or else of its owner or the pod itself: `Deployment/default/web`. */

@@ -155,3 +155,15 @@ it("does not count a pod as ready while only its init container runs", () => {
   const initializing = pod({ spec: { initContainers: [{ name: "init", image: "i" }] } });
   expect(actualOf(actual({ name: "init", ports: [] }), initializing)).toBe("running");
 });
+
+it.each([
+  ["registry.local:5000/web:1.0", "1.0"],
+  ["nginx", "latest"],
+  [`nginx@sha256:${"ab".repeat(32)}`, "@ababa"],
+  [`nginx:1.27@sha256:${"ab".repeat(32)}`, "1.27"],
+  ["Not An Image", undefined],
+])("gives a pod whose first image is %s the tag %s", (image, tag) => {
+  const containers = [image, "sidecar:9"].map((one) => ({ name: one, image: one }));
+  const place = { workload: "", slot: 0, timers: [], why: "" };
+  expect(podView(pod({ spec: { containers } }), undefined, place).tag).toBe(tag);
+});

@@ -1,3 +1,4 @@
+import { parseImageReference } from "../../shared/kubernetes/image-reference";
 import { isInSystemNamespace } from "../../shared/kubernetes/system-namespace";
 import { isPodReady } from "../../kubernetes/api/objects/meta";
 import { podRequests } from "../../kubernetes/api/objects/pod-requests";
@@ -45,6 +46,12 @@ function schedulingOf({ spec, status }: Pod): Partial<PodView> {
   };
 }
 
+function tagOf([first]: readonly { readonly image?: string }[]): Pick<PodView, "tag"> | undefined {
+  const { tag, digest } = parseImageReference(first?.image ?? "") ?? {};
+  if (tag === undefined) return undefined;
+  return { tag: digest && tag === "latest" ? `@${digest.slice("sha256:".length).slice(0, 5)}` : tag };
+}
+
 /** Builds the view of a pod from its object in etcd and its actual state on the host. */
 export function podView(pod: Pod, actual: ActualPodState | undefined, place: PodPlace): PodView {
   const { status, ready, total } = podSummary(pod);
@@ -61,6 +68,7 @@ export function podView(pod: Pod, actual: ActualPodState | undefined, place: Pod
     namespace: pod.metadata.namespace,
     name: pod.metadata.name,
     shortName: shortPodName(pod.metadata.name),
+    ...tagOf(pod.spec.containers),
     node: pod.spec.nodeName ?? "",
     workload: place.workload,
     owner: pod.metadata.ownerReferences?.find((o) => o.controller && o.kind !== "Node")?.uid ?? "",
@@ -101,6 +109,7 @@ export function orphanView(actual: ActualPodState, host: string, slot: number): 
     namespace: actual.namespace,
     name: actual.name,
     shortName: shortPodName(actual.name),
+    ...tagOf(actual.containers),
     node: host,
     workload: "",
     owner: "",

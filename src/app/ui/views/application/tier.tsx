@@ -82,6 +82,7 @@ function Workload({ tier, card, layout, descriptions }: TierProps & { readonly c
             key={pod.uid}
             style={placeAt(box)}
             level={own.level}
+            room={own.level === "card" ? box : undefined}
             isApartFromNode
             detail={
               isIsolated &&

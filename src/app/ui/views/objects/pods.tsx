@@ -8,9 +8,7 @@ import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { Card, Value } from "../shared/kit/card";
 import { useSceneBefore } from "../shared/kit/changes";
 import { Pod, Version } from "../shared/kit/pod";
-import { podTitle } from "../shared/kit/pod-state";
 import { Name } from "../shared/kit/text";
-import { useTruth } from "../shared/use-scene";
 import { headOf } from "./card-text";
 import type { CardProps } from "./object-card";
 import { useIsTarget, useTargets } from "./pointing";
@@ -21,7 +19,6 @@ export function PodCard({ card, place, lit, describedBy, children }: CardProps):
   const current = useCluster((state) => sceneOf(state)?.pods[uid]);
   const earlier = useSceneBefore()?.pods[uid];
   const isTarget = useIsTarget(card.id);
-  const truth = useTruth();
   const pod = current ?? earlier;
   // The graph can be a moment behind the scene.
   if (!pod)
@@ -41,7 +38,7 @@ export function PodCard({ card, place, lit, describedBy, children }: CardProps):
       level={place.density === "full" ? "card" : "name"}
       isGone={!current}
       isApartFromNode
-      {...(isUnowned && current && { "aria-label": `${podTitle(pod, truth)}, ${detail}` })}
+      {...(isUnowned && current && place.density !== "full" && { "aria-description": detail })}
       badge={
         current &&
         revision && <Version version={text.revisions.short[revision]} isCurrent={revision === "new"} />

@@ -1,15 +1,23 @@
-/** Lays out pods on their machine. */
-import type { CardPlan } from "./card-plans";
-import { bottom, onCard, rect, right, type Rect } from "../../shared/kit/geometry";
-import type { PodLevel } from "../../shared/kit/pod-cell";
+/** Lays out pods on their machine: as tiles while they fit, and then as squares of decreasing size. */
+import { textSizeOf, type CardPlan } from "./card-plans";
+import { bottom, onCard, right, type Rect } from "../../shared/kit/geometry";
+import { TILE } from "../../shared/kit/pod-tile";
 import type { StageLayout } from "./layout";
 
 export interface PodPlace extends Rect {
-  readonly level: PodLevel;
+  readonly level: "tile" | "square" | "dot";
 }
 
 /** Pod positions by slot. Empty if there are so many pods that they are drawn as bars. */
 export type PodPlaces = ReadonlyMap<number, PodPlace>;
+
+/** A pod that is not ready. */
+export interface PodStateNeed {
+  readonly slot: number;
+  /** The width at which its state is whole, in em. */
+  readonly w: number;
+  readonly isError: boolean;
+}
 
 /** The pods that a machine's card must fit. */
 export interface PodNeeds {
@@ -23,6 +31,7 @@ export interface PodNeeds {
   readonly opened: readonly number[];
   /** Slots of narrated or selected pods, which keep their names among squares. */
   readonly named: readonly number[];
+  readonly states?: readonly PodStateNeed[];
 }
 
 /** The layout with its pods, by machine. */
@@ -31,108 +40,154 @@ export interface StagePlaces extends StageLayout {
 }
 
 export const POD_GAP = 6;
-/** Between two columns of large pods, a Service's lines have room for their arrowheads. */
-const ARROW_GAP = 26;
 export const VOLUME_HEIGHT = 21;
-const HEIGHT = { name: 28, minName: 24, minCard: 47, maxCard: 56 };
-const CHAR_WIDTH = 10.8;
-const NAME_PADDING = 12;
-/** Length of a name such as `web-x7k2p`. */
-const MIN_CHARS = 9;
-const MAX_CHARS = 28;
-/** With more pods on a worker, each takes one line. */
-const MAX_TWO_LINE_PODS = { default: 2, large: 6 };
-/** The width that a pod takes beyond its name's, if there is room. Large text needs more for the status. */
-const SPARE_WIDTH = { default: 44, large: 76 };
-const SQUARE_SIZES = [26, 20, 14, 10, 7];
+/** A tile is no larger than this, unless its name or its state needs the width. */
+const MAX_TILE = { w: 124, h: 96 };
+/** The length of a name's random suffix with its hyphen, of a name such as `web-x7k2p`, and the most to make room for. */
+const LETTERS = { suffix: 6, usual: 9, max: 28 };
+/** What an error takes beyond its word, so that its name fits beside its back-off (em). */
+const ERROR_SPARE = 3.5;
+/** The smallest square that is a target for a pointer. */
+const MIN_SQUARE = 24;
+const SIDES = [48, 44, 40, 34, 29, MIN_SQUARE, 20, 14, 10, 7];
 
-export const lettersIn = (w: number): number => Math.floor((w - NAME_PADDING) / CHAR_WIDTH + 0.01);
-const widthOf = (letters: number): number =>
-  Math.min(MAX_CHARS, Math.max(MIN_CHARS, letters)) * CHAR_WIDTH + NAME_PADDING;
+export const lettersIn = (w: number, font = 20): number => Math.floor((w / font - TILE.across) / TILE.letter);
+const widthOf = (letters: number, font: number): number =>
+  (Math.min(LETTERS.max, letters) * TILE.letter + TILE.across) * font;
+const heightOf = (rows: number, font: number): number => (rows * TILE.row + TILE.down) * font;
 
-/** Places pods with full names if they fit, otherwise in more and narrower columns. */
-function withNames(
-  area: Rect,
-  slots: readonly number[],
-  { letters, volumes }: PodNeeds,
-  levels: readonly ("card" | "name")[],
-  size: "default" | "large",
-): PodPlaces | undefined {
-  const columnsOf = (w: number): number => Math.floor((area.w + POD_GAP) / (w + POD_GAP));
-  const whole = widthOf(letters);
-  const spacing = 5 + (volumes ? VOLUME_HEIGHT : 0);
-  // Few pods use fewer and wider columns. With large text, they fill two rows first.
-  const wanted = size === "large" ? Math.ceil(slots.length / 2) : slots.length;
-  const first = Math.min(columnsOf(whole), Math.max(2, wanted));
-  for (let columns = Math.max(1, first); columns <= columnsOf(widthOf(0)); columns++) {
-    const gap = size === "large" && columns === 2 ? ARROW_GAP : POD_GAP;
-    const w = Math.min(whole + SPARE_WIDTH[size], (area.w + gap) / columns - gap);
-    const rows = Math.ceil(slots.length / columns);
-    const card = Math.max(
-      HEIGHT.minCard,
-      Math.min(HEIGHT.maxCard, Math.floor((area.h + 5) / rows) - spacing),
-    );
-    for (const level of levels) {
-      const h = level === "card" ? card : HEIGHT.name;
-      const step = h + spacing;
-      if (rows * step - 5 > area.h) continue;
-      const place = (at: number): Rect =>
-        rect(area.x + (at % columns) * (w + gap), area.y + Math.floor(at / columns) * step, w, h);
-      return new Map(slots.map((slot, at) => [slot, { ...place(at), level }]));
-    }
+/** What one attempt to place tiles insists on. */
+interface Demands {
+  readonly rows: number;
+  readonly letters: number;
+  readonly volumes: boolean;
+  readonly states: readonly PodStateNeed[];
+}
+
+/** Widens the tiles whose state needs it, at the expense of the others. Undefined if those get too narrow. */
+function widthsIn(
+  total: number,
+  usual: number,
+  min: number,
+  needed: readonly number[],
+): number[] | undefined {
+  for (let w = usual; w >= min; w--) {
+    const widths = needed.map((one) => Math.max(w, one));
+    if (widths.reduce((sum, one) => sum + one + POD_GAP, -POD_GAP) <= total) return widths;
   }
   return undefined;
 }
 
-/** Places pods as rows of squares, except those that keep their names. */
-function asSquares(
+/** Places tiles in as few rows as possible, so that a new pod makes the others narrower before it moves them down. */
+function asTiles(
+  area: Rect,
+  slots: readonly number[],
+  font: number,
+  letters: number,
+  demands: Demands,
+): PodPlaces | undefined {
+  const below = demands.volumes ? VOLUME_HEIGHT : 0;
+  const widest = Math.max(MAX_TILE.w, widthOf(letters + 1, font));
+  for (let rows = 1; rows <= slots.length; rows++) {
+    const h = Math.min(MAX_TILE.h, Math.floor((area.h + POD_GAP) / rows) - POD_GAP - below);
+    if (h < Math.max(MIN_SQUARE, heightOf(demands.rows, font))) return undefined;
+    const columns = Math.ceil(slots.length / rows);
+    const usual = Math.floor(Math.min(widest, (area.w + POD_GAP) / columns - POD_GAP));
+    const places = new Map<number, PodPlace>();
+    for (let row = 0; row < rows; row++) {
+      const own = slots.slice(row * columns, (row + 1) * columns);
+      const needed = (spare: number): number[] =>
+        own.map((slot) => {
+          const state = demands.states.find((one) => one.slot === slot);
+          return state ? Math.min(area.w, Math.ceil((state.w + (state.isError ? spare : 0)) * font)) : 0;
+        });
+      const min = widthOf(demands.letters, font);
+      const widths =
+        (h < heightOf(3, font) && widthsIn(area.w, usual, Math.max(min, usual), needed(ERROR_SPARE))) ||
+        widthsIn(area.w, usual, min, needed(0));
+      let { x } = area;
+      for (const [at, w] of widths?.entries() ?? []) {
+        places.set(own[at] ?? 0, { x, y: area.y + row * (h + below + POD_GAP), w, h, level: "tile" });
+        x += w + POD_GAP;
+      }
+    }
+    if (places.size === slots.length) return places;
+  }
+  return undefined;
+}
+
+/** The size of a pod that stays a tile among squares. */
+type Kept = readonly [slot: number, size: Pick<Rect, "w" | "h">];
+
+function inRows(
   area: Rect,
   slots: readonly number[],
   side: number,
-  needs: PodNeeds,
+  kept: readonly Kept[],
 ): PodPlaces | undefined {
-  const places = new Map<number, PodPlace>();
-  const gap = Math.ceil(side / 6) + 1;
+  const [places, tiles] = [new Map<number, PodPlace>(), new Map(kept)];
+  const gap = Math.min(POD_GAP, Math.ceil(side / 6) + 1);
   let { x, y } = area;
   let high = side;
-  const nameHeight = Math.max(HEIGHT.minName, Math.min(HEIGHT.name, area.h));
   for (const slot of slots) {
-    const isNamed = needs.named.includes(slot);
-    const [w, h] = isNamed ? [Math.min(area.w, widthOf(needs.letters)), nameHeight] : [side, side];
+    const tile = tiles.get(slot);
+    const [w, h] = [tile?.w ?? side, Math.max(side, tile?.h ?? 0)];
     if (x + w > right(area)) [x, y, high] = [area.x, y + high + gap, side];
     high = Math.max(high, h);
-    if (y + high > bottom(area)) return undefined;
-    const level = isNamed ? "name" : side >= 20 ? "square" : "dot";
-    places.set(slot, { x, y, w, h, level });
+    if (y + high > bottom(area) || w > area.w) return undefined;
+    places.set(slot, { x, y, w, h, level: tile ? "tile" : side >= 20 ? "square" : "dot" });
     x += w + gap;
   }
   return places;
 }
 
-function inArea(area: Rect, slots: readonly number[], needs: PodNeeds): PodPlaces | undefined {
-  for (let names = area.w >= widthOf(0) ? needs.named.length : 0; ; names = Math.floor(names / 2)) {
-    for (const side of SQUARE_SIZES) {
-      const places = asSquares(area, slots, side, { ...needs, named: needs.named.slice(0, names) });
+/** Errors keep their words and narrated pods their names, unless that would turn the other squares into dots. */
+function asSquares(area: Rect, slots: readonly number[], font: number, needs: PodNeeds): PodPlaces {
+  const largest = SIDES.find((side) => inRows(area, slots, side, [])) ?? 0;
+  const sides = SIDES.filter((side) => side <= largest && (largest < MIN_SQUARE || side >= MIN_SQUARE));
+  const [line, twoLines] = [Math.max(MIN_SQUARE, heightOf(1, font)), heightOf(2, font)];
+  const errors = (needs.states ?? []).filter(({ isError }) => isError);
+  const kept = [
+    ...errors.map(({ slot, w }): Kept => [
+      slot,
+      { w: Math.ceil(w * font), h: twoLines > area.h ? line : twoLines },
+    ]),
+    ...needs.named
+      .filter((slot) => !errors.some((one) => one.slot === slot))
+      .map((slot): Kept => {
+        const letters = Math.max(LETTERS.usual, Math.min(needs.letters, lettersIn(area.w, font)));
+        return [slot, { w: widthOf(letters, font), h: line }];
+      }),
+  ].filter(([, { w }]) => w <= area.w);
+  for (let count = kept.length; ; count = Math.floor(count / 2)) {
+    for (const side of sides) {
+      const places = inRows(area, slots, side, kept.slice(0, count));
       if (places) return places;
     }
-    if (names === 0) return undefined;
+    if (count === 0) return new Map();
   }
 }
 
-export function placePods({ pods: area, runtime, ports, form }: CardPlan, needs: PodNeeds): PodPlaces {
+export function placePods({ pods: area, form }: CardPlan, needs: PodNeeds): PodPlaces {
   const slots = [...Array.from({ length: needs.slots }, (_, slot) => slot), ...needs.opened];
-  if (!runtime) return inArea(area, slots, needs) ?? new Map();
-  const isWorker = ports === undefined;
-  const size = form === "large" ? form : "default";
-  const levels =
-    isWorker && needs.slots > MAX_TWO_LINE_PODS[size] ? (["name"] as const) : (["card", "name"] as const);
-  // With large text, a pod's status matters more than the end of a long name.
-  const places =
-    (size === "large" && levels[0] === "card" ? withNames(area, slots, needs, ["card"], size) : undefined) ??
-    withNames(area, slots, needs, levels, size) ??
-    withNames(area, slots, { ...needs, volumes: false }, levels, size) ??
-    inArea(area, slots, needs);
-  return places ?? new Map();
+  const font = textSizeOf(form);
+  const { states = [], volumes } = needs;
+  const errors = states.filter(({ isError }) => isError);
+  // A name loses its suffix or its start, but no more, while there is another way.
+  const letters = Math.max(LETTERS.suffix, needs.letters - LETTERS.suffix);
+  const rows = area.h < heightOf(2, font) ? 1 : 2;
+  const least = rows === 1 ? LETTERS.usual : LETTERS.suffix;
+  const attempts: Demands[] = [
+    { rows, letters: Math.max(least, letters), volumes, states },
+    { rows, letters: least, volumes, states },
+    { rows, letters: least, volumes: false, states },
+    { rows, letters: least, volumes: false, states: errors },
+  ];
+  for (const demands of attempts) {
+    const places = asTiles(area, slots, font, needs.letters, demands);
+    if (places) return places;
+  }
+  return asSquares(area, slots, font, needs);
 }
 
 /** A pod's rectangle on the stage, or undefined if it is not drawn individually. */
@@ -145,4 +200,4 @@ export function slotRect(
   return card && place && { ...place, ...onCard(card, place) };
 }
 
-export const hasName = ({ level }: PodPlace): boolean => level === "card" || level === "name";
+export const hasName = ({ level }: PodPlace): boolean => level === "tile";

@@ -73,7 +73,7 @@ function Facts({
           <b
             className={clsx(
               "rounded-[0.3em] px-[0.3em] font-bold",
-              priority === topPriority ? "bg-ink text-bg" : "bg-card text-ink ring ring-mut",
+              priority === topPriority ? "bg-ink text-card" : "bg-card text-ink ring ring-mut",
             )}
           >
             {words.priority(priority)}
@@ -114,7 +114,7 @@ function PlacedPod({ pod, resources, differences, omitted }: PlacedPodProps): Re
       {letter && (
         <b
           className={clsx(
-            "absolute inset-y-0 left-0 grid place-items-center rounded-l-[0.35em]",
+            "pod-band absolute inset-y-0 left-0 grid place-items-center rounded-l-[0.35em]",
             sign ? "w-[1.45em]" : "w-[0.5em]",
             BANDS[(letter.charCodeAt(0) + Number(letter.slice(1) || 1) - 1) % BANDS.length],
           )}

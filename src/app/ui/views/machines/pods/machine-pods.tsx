@@ -2,15 +2,13 @@
 import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
 import { Cross } from "../../../core/components/glyphs";
-import { textScaleOf, type CardPlan } from "../layout/card-plans";
+import { textSizeOf, type CardPlan } from "../layout/card-plans";
 import { styleOf } from "../../shared/kit/geometry";
-import { lettersIn, type PodPlaces } from "../layout/pod-places";
-import { PodCell } from "../../shared/kit/pod-cell";
-import { usePodChanges } from "./pod-grid";
-import { useShowsNamespaces } from "../../shared/kit/pod-namespaces";
+import type { PodPlaces } from "../layout/pod-places";
+import { Pod } from "../../shared/kit/pod";
 import { PodStack } from "./pod-stack";
-import { usePodsOf, useSelectedOf, useTruth } from "../../shared/use-scene";
-import { podChange, useSceneBefore } from "../../shared/kit/changes";
+import { usePodChanges } from "./use-pod-changes";
+import { usePodsOf, useTruth } from "../../shared/use-scene";
 import { useVisiblePods } from "../../shared/pod-visibility";
 
 export interface MachineProps {
@@ -23,11 +21,18 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
   const pods = usePodsOf(id);
   const visible = useVisiblePods(id);
   const truth = useTruth();
-  const showsNamespace = useShowsNamespaces();
-  const selected = useSelectedOf("pod");
-  const before = useSceneBefore();
   const { born, left } = usePodChanges(pods);
-  const styles = useMemo(() => new Map([...places].map(([slot, place]) => [slot, styleOf(place)])), [places]);
+  const fontSize = textSizeOf(plan.form);
+  const sized = useMemo(
+    () =>
+      new Map(
+        [...places].map(([slot, place]) => {
+          const room = { w: place.w / fontSize, h: place.h / fontSize };
+          return [slot, { level: place.level, room, style: { ...styleOf(place), fontSize } }];
+        }),
+      ),
+    [places, fontSize],
+  );
   if (places.size === 0 && visible.length > 0)
     return (
       <div className="bars" style={styleOf(plan.pods)}>
@@ -38,33 +43,23 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
     <>
       {[...left].map(
         (slot) =>
-          styles.has(slot) && (
-            <div key={slot} className="slot just-left" style={styles.get(slot)}>
+          sized.has(slot) && (
+            <div key={slot} className="slot just-left" style={sized.get(slot)?.style}>
               <Cross />
             </div>
           ),
       )}
-      {pods.map((pod) => {
-        const place = places.get(pod.slot);
-        return (
+      {pods.map(
+        (pod) =>
           (truth || pod.recorded) && (
-            <PodCell
+            <Pod
               key={pod.uid}
               pod={pod}
-              level={place?.level ?? "dot"}
-              truth={truth}
-              selected={pod.uid === selected}
-              born={born.has(pod.uid)}
-              letters={lettersIn(place?.w ?? 0)}
-              statusScale={textScaleOf(plan.form)}
-              showsNamespace={showsNamespace}
-              style={styles.get(pod.slot)}
-              hidden={!place}
-              change={podChange(before, pod, truth)}
+              {...(sized.get(pod.slot) ?? { level: "dot", hidden: true })}
+              className={born.has(pod.uid) ? "born" : undefined}
             />
-          )
-        );
-      })}
+          ),
+      )}
     </>
   );
 });

@@ -24,7 +24,7 @@ function cloneOf(pod: Element, from: DOMRect): HTMLElement {
   for (const name of ["data-look", "data-fill"]) clone.setAttribute(name, pod.getAttribute(name) ?? "");
   clone.dataset["flying"] = "";
   clone.style.cssText =
-    "position:fixed;top:0;left:0;z-index:9;align-content:center;font-size:16px;pointer-events:none";
+    "position:fixed;top:0;left:0;z-index:var(--layer-float);align-items:center;overflow:hidden;font-size:var(--text);pointer-events:none";
   Object.assign(clone.style, frameOf(from));
   document.querySelector("main")?.append(clone);
   return clone;

@@ -2,15 +2,27 @@
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import type { PodView } from "../../../../worker/protocol/protocol";
 import { namespacePrefix, spansNamespaces } from "../../shared/kit/pod-namespaces";
-import type { PodNeeds } from "../layout/pod-places";
+import { isFilled, lookOf } from "../../shared/kit/pod-state";
+import { stateWidth, TILE, wordWidth } from "../../shared/kit/pod-tile";
+import type { PodNeeds, PodStateNeed } from "../layout/pod-places";
+
+/** An error keeps this width while its word alternates, as between Error and CrashLoopBackOff. */
+const ERROR_WIDTH = wordWidth("CrashLoopBackOff") + TILE.across;
+
+function stateNeed(pod: PodView): PodStateNeed {
+  const isError = lookOf(pod, true) === "crash";
+  const w = Math.max(stateWidth(pod, true), isError && pod.phase !== "Failed" ? ERROR_WIDTH : 0);
+  return { slot: pod.slot, w, isError };
+}
 
 /** @param highlighted ids that are selected or mentioned in the caption */
 export const podNeeds = (
   visible: readonly PodView[],
   highlighted: readonly string[],
-): Pick<PodNeeds, "opened" | "named"> => ({
+): Pick<PodNeeds, "opened" | "named" | "states"> => ({
   opened: visible.filter(isInSystemNamespace).map(({ slot }) => slot),
   named: visible.filter(({ uid }) => highlighted.includes(uid)).map(({ slot }) => slot),
+  states: visible.filter((pod) => !isFilled(pod, true)).map(stateNeed),
 });
 
 /** Characters to reserve for user pod names: the 80th percentile, so a rare long name is truncated. */

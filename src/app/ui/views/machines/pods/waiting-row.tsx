@@ -6,21 +6,26 @@ import { text } from "../../../../i18n/text";
 import { isUnschedulable } from "../../../core/settings/capacity";
 import { symbolMark } from "../../../core/navigation/entity-mark";
 import { WAITING_ROW_HEIGHT } from "../layout/outside-places";
-import { FIGURE_CHARS, PodCell } from "../../shared/kit/pod-cell";
+import { Pod } from "../../shared/kit/pod";
+import { TILE } from "../../shared/kit/pod-tile";
 import { namespacePrefix, useShowsNamespaces } from "../../shared/kit/pod-namespaces";
-import { usePodsOf, useSelectedOf, useTruth } from "../../shared/use-scene";
+import { usePodsOf } from "../../shared/use-scene";
+import { useWorkloadLetter } from "../../shared/workload-letters";
 import { fitClaims } from "../volumes/claims-fit";
 import { useVolumes, VolumesOf } from "../volumes/volumes";
-import { podChange, useSceneBefore } from "../../shared/kit/changes";
 import { useVisiblePods } from "../../shared/pod-visibility";
 import type { PodView } from "../../../../../scene/model/pods";
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 
 const MAX_SHOWN = 8;
 const MAX_NAME_LENGTH = 20;
+/** The width of "new" or a short tag, in letters of a name, and that of an icon (em). */
+const [FIGURE_CHARS, ICON] = [4, 1.2];
 /** Width of the label plus the overflow count. */
 const LABEL_WIDTH = 180;
 const COUNT_WIDTH = 36;
+/** The gap between two pods, and what their padding has beyond a tile's. */
+const POD_MARGIN = 14;
 /** Width of a text such as "3 CPU · 64Mi". */
 const REQUESTS_WIDTH = 110;
 /** Pending claims take at most this share of a row that also has pods. */
@@ -48,7 +53,7 @@ export const WaitingRow = memo(function WaitingRow({
     <>
       <WaitingPods pods={visible} width={width} height={height} textScale={textScale} />
       {hidden.slice(0, MAX_SHOWN).map((pod) => (
-        <PodCell key={pod.uid} pod={pod} level="dot" truth selected={false} born={false} hidden />
+        <Pod key={pod.uid} pod={pod} level="dot" hidden />
       ))}
     </>
   );
@@ -60,11 +65,9 @@ function WaitingPods({
   height,
   textScale,
 }: Required<WaitingRowProps> & { readonly pods: readonly PodView[] }): ReactNode {
-  const truth = useTruth();
-  const selected = useSelectedOf("pod");
   const showsNamespace = useShowsNamespaces();
-  const before = useSceneBefore();
   const claims = useVolumes(({ node }) => node === "");
+  const sign = useWorkloadLetter(pods[0]?.workload ?? "");
   const isBox = height > WAITING_ROW_HEIGHT;
   // The phone's row scrolls, and a box wraps.
   const isLine = claims.length > 0 && !isBox && rowWidth < Infinity;
@@ -76,21 +79,29 @@ function WaitingPods({
   const lengthOf = ({ shortName, namespace }: PodView): number =>
     shortName.length + (showsNamespace ? namespacePrefix(namespace).length : 0);
   const longest = Math.min(MAX_NAME_LENGTH, Math.max(...pods.slice(0, MAX_SHOWN).map(lengthOf)));
+  const fontSize = 16 * textScale;
+  // A pod's width beside its name: its padding, its icon and its workload's letter.
+  const [letter, around] = [
+    TILE.letter * fontSize,
+    (TILE.across + ICON + (sign ? ICON + TILE.gap : 0)) * fontSize,
+  ];
+  const margin = around + POD_MARGIN;
   // Beside claims, the requests give way first, and then the pods' names.
-  const spare = fit ? width - 44 - (pods.length > 1 ? COUNT_WIDTH : 0) : Infinity;
-  const letters = Math.max(1, Math.min(longest, Math.floor(spare / 11)));
-  const hasRequests = spare >= 11 * longest + REQUESTS_WIDTH;
+  const spare = fit ? width - margin - (pods.length > 1 ? COUNT_WIDTH : 0) : Infinity;
+  const letters = Math.max(1, Math.min(longest, Math.floor(spare / letter)));
+  const hasRequests = spare >= letter * longest + REQUESTS_WIDTH;
   const requests = pods
     .slice(0, MAX_SHOWN)
     .map((pod) => (hasRequests && isUnschedulable(pod) ? requestsText(pod) : ""));
   // Neighbours with equal requests share one text, which replaces the row's label if space is short.
   const requestsWidth =
     textScale * REQUESTS_WIDTH * requests.filter((one, at) => one && one !== requests[at + 1]).length;
-  const hasLabel = isBox || width >= textScale * LABEL_WIDTH + requestsWidth + 11 * letters + 44;
+  const hasLabel = isBox || width >= textScale * LABEL_WIDTH + requestsWidth + letter * letters + margin;
   const revisionChars = pods.slice(0, MAX_SHOWN).some(({ revision }) => revision) ? FIGURE_CHARS : 0;
+  const podWidth = letter * (letters + revisionChars) + around;
+  const room = { w: podWidth / fontSize, h: TILE.row + TILE.down };
   const columns = Math.floor(
-    (width - requestsWidth - (isBox ? BOX.padding : textScale * LABEL_WIDTH)) /
-      (11 * (letters + revisionChars) + 44),
+    (width - requestsWidth - (isBox ? BOX.padding : textScale * LABEL_WIDTH)) / (podWidth + POD_MARGIN),
   );
   const rows = isBox ? Math.floor((height - BOX.title) / BOX.row) : 1;
   const shown = Math.min(MAX_SHOWN, Math.max(1, columns) * rows);
@@ -107,16 +118,7 @@ function WaitingPods({
             draggable={pod.node === ""}
             onDragStart={({ dataTransfer }) => dataTransfer.setData(POD_DRAG_TYPE, pod.uid)}
           >
-            <PodCell
-              pod={pod}
-              level="name"
-              truth={truth}
-              selected={pod.uid === selected}
-              born={false}
-              change={podChange(before, pod, truth)}
-              showsNamespace={showsNamespace}
-              letters={letters + 2 + (pod.revision ? FIGURE_CHARS : 0)}
-            />
+            <Pod pod={pod} level="tile" room={room} style={{ fontSize }} />
           </div>
           {requests[at] && (at === shown - 1 || requests[at] !== requests[at + 1]) && (
             <span className="requests" title={text.placement.requests(requests[at])}>

@@ -57,9 +57,7 @@ function Pods({ pods, deleted, isDense }: Group & { readonly isDense: boolean })
             isUnmarked={index >= named}
             isApartFromNode
             omitsLetter
-          >
-            {index < named && !isGone && pod.look === "crash" && <code data-reason>{pod.status}</code>}
-          </Pod>
+          />
         );
       })}
       {all.length > shown.length && <small>{objectsMessages().more(all.length - shown.length)}</small>}

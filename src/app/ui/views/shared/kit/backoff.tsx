@@ -2,11 +2,16 @@
 import { useEffect, useRef, type ReactNode } from "react";
 import type { PodView } from "../../../../../scene/model/pods";
 import type { TimerView } from "../../../../../scene/model/timers";
+import { text } from "../../../../i18n/text";
 import { onSlowPaint, paintText } from "../../../core/scene/ticker";
 
 /** The back-off that ends first. Only the kubelet knows it, so it is part of the actual state. */
 export const nextBackoff = ({ timers }: PodView, truth: boolean): TimerView | undefined =>
   truth ? timers.filter(({ container }) => container).toSorted((a, b) => a.end - b.end)[0] : undefined;
+
+/** What a back-off counts down to. */
+export const retryText = ({ name }: TimerView): string =>
+  name === "image pull back-off" ? text.pod.pullIn : text.pod.restartIn;
 
 export function countdownText(micros: number): string {
   const seconds = Math.max(0, Math.ceil(micros / 1e6));
@@ -16,7 +21,7 @@ export function countdownText(micros: number): string {
 }
 
 /** A countdown label that updates without re-rendering. */
-export function Countdown({ id, end }: { readonly id: string; readonly end: number }): ReactNode {
+export function Countdown({ id, end }: { readonly id?: string; readonly end: number }): ReactNode {
   const label = useRef<HTMLElement>(null);
   useEffect(() => onSlowPaint((time) => paintText(label.current, countdownText(end - time))), [end]);
   return <b ref={label} id={id} className="pod-figure" data-backoff />;

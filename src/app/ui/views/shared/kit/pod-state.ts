@@ -44,6 +44,10 @@ export function isGhost(pod: PodView, truth: boolean): boolean {
   return (look === "ready" || look === "not-ready") && fillOf(pod, true) === "none";
 }
 
+/** A pod is filled only if it is reported as ready, and works. */
+export const isFilled = (pod: PodView, truth: boolean): boolean =>
+  pod.look === "ready" && fillOf(pod, truth) === "full";
+
 /** The recorded look, or "believed" for a ghost pod. */
 export const lookOf = (pod: PodView, truth: boolean): PodView["look"] | "believed" =>
   isGhost(pod, truth) ? "believed" : pod.look;
@@ -54,8 +58,7 @@ export const isAbnormal = (pod: PodView, truth: boolean): boolean =>
   !pod.recorded ||
   isGhost(pod, truth);
 
-/** The status below the name. Without `truth`, reflects only the recorded state. */
-export function podStatusLabel(pod: PodView, truth: boolean): string {
+function ownWord(pod: PodView, truth: boolean): string {
   const { words } = text.pod;
   if (pod.isStatic) return text.diagnosis.staticPod;
   if (isGhost(pod, truth)) return pod.unresponsive ? text.pod.unresponsive : words.believed;
@@ -64,7 +67,17 @@ export function podStatusLabel(pod: PodView, truth: boolean): string {
   return words[hidden ? pod.look : pod.word];
 }
 
-/** A pod's tooltip and accessible name. */
+/** The words for a pod's state, best first. An error has kubectl's STATUS, unless that would sound harmless. */
+export function podWordings(pod: PodView, truth: boolean): readonly string[] {
+  const { status, phase } = pod;
+  const isError = lookOf(pod, truth) === "crash" && status !== phase && status !== "Completed";
+  return isError ? [status, ownWord(pod, truth)] : [ownWord(pod, truth)];
+}
+
+/** Without `truth`, reflects only the recorded state. */
+export const podStatusLabel = (pod: PodView, truth: boolean): string => podWordings(pod, truth)[0] ?? "";
+
+/** A pod's tooltip and accessible description. */
 export function podTitle(pod: PodView, truth: boolean): string {
   const reported = truth && pod.stillRuns ? `, ${text.pod.reportedAs(podStatusLabel(pod, false))}` : "";
   const word = podStatusLabel(pod, truth) + reported;
@@ -85,7 +98,6 @@ export function podAttributes(
   pod: PodView,
   truth: boolean,
 ): Readonly<Record<string, string | boolean | undefined>> {
-  const title = podTitle(pod, truth);
   return {
     "data-entity": entityMark("pod", pod.uid),
     "data-pod": `${pod.namespace}/${pod.name}`,
@@ -98,7 +110,6 @@ export function podAttributes(
     "data-revision": pod.revision,
     "data-stands-in": pod.standsIn,
     "data-not-simulated": pod.notSimulated,
-    "aria-label": title,
-    title,
+    title: podTitle(pod, truth),
   };
 }

@@ -1,17 +1,28 @@
-/** A pod in any picture but the map, sized in em. */
+/** A pod, in every picture. It is sized in em. */
 import { clsx } from "clsx";
-import { RotateCw } from "lucide-react";
-import { useId, type ComponentProps, type ReactNode } from "react";
+import { Box, RotateCw } from "lucide-react";
+import { Fragment, memo, type ComponentProps, type ReactNode } from "react";
 import { text } from "../../../../i18n/text";
+import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import type { PodView } from "../../../../worker/protocol/protocol";
 import { Cross, PodStateIcon } from "../../../core/components/glyphs";
 import { useSelected, useTruth } from "../use-scene";
 import { WorkloadSign } from "./workload-sign";
-import { useLetterBesideName } from "../workload-letters";
-import { Countdown, nextBackoff } from "./backoff";
+import { useLetterBesideName, useWorkloadLetter } from "../workload-letters";
+import { Countdown, nextBackoff, retryText } from "./backoff";
 import { Value } from "./card";
 import { podChange, useSceneBefore } from "./changes";
-import { lookOf, podAttributes, podStatusLabel } from "./pod-state";
+import { useShowsNamespaces } from "./pod-namespaces";
+import {
+  isAbnormal,
+  isFilled,
+  lookOf,
+  podAttributes,
+  podStatusLabel,
+  podTitle,
+  podWordings,
+} from "./pod-state";
+import { tileOf, wordWidth, type Room, type TilePart } from "./pod-tile";
 import { Name } from "./text";
 
 /** The version of an image. That of the workload's spec is filled, and the others are outlined and square. */
@@ -29,10 +40,21 @@ export function Version({
   );
 }
 
+/**
+ * A pod's density.
+ * - `tile`: the image's tag, the name, and the state unless it is ready, as far as they fit its `room`
+ * - `card`: the name, and a line for the state
+ * - `name`: an icon and the name
+ * - `square`: an icon or the workload's letter, and the tag if it fits its `room`
+ * - `dot`: an icon only if something is wrong
+ */
+export type PodLevel = "tile" | "card" | "name" | "square" | "dot";
+
 interface PodProps extends ComponentProps<"button"> {
   readonly pod: PodView;
-  /** A `card` has a line for its status, a `name` only an icon, and a `square` no text. */
-  readonly level: "card" | "name" | "square";
+  readonly level: PodLevel;
+  /** Its size in em, if the picture knows it. */
+  readonly room?: Room | undefined;
   /** The pod is from the step before, and no longer exists. */
   readonly isGone?: boolean;
   /** It is not marked as new or changed. */
@@ -43,17 +65,147 @@ interface PodProps extends ComponentProps<"button"> {
   readonly isCauseMarked?: boolean;
   /** The picture marks the workload itself. */
   readonly omitsLetter?: boolean;
-  /** Follows the name, such as a `Version`. Without it, a pod of a rollout says whether it is old or new. */
+  /** Follows the name of a `card` or a `name`, such as a `Version`. It replaces "old" or "new". */
   readonly badge?: ReactNode;
-  /** Follows the status if it fits, such as the node or the namespace. */
+  /** Follows a card's state if it fits, such as the node or the namespace. */
   readonly detail?: ReactNode;
 }
 
-/** Children, such as an address or labels, come below. */
-export function Pod({
+/** The size of a tile without a `room`. */
+const TILE_ROOM: Room = { w: 6.2, h: 3.4 };
+/** The widths of a card's border and padding, and of its icon (em). */
+const CARD = { padding: 1, icon: 1 };
+
+const Restarts = ({ count }: { readonly count: number }): ReactNode => (
+  <b className="pod-restarts" title={text.pod.restarts(count)}>
+    <RotateCw strokeWidth={3} role="img" aria-label={text.pod.restartCount} />
+    {count}
+  </b>
+);
+
+function Retry({ pod, truth }: { readonly pod: PodView; readonly truth: boolean }): ReactNode {
+  const backoff = nextBackoff(pod, truth);
+  return (
+    backoff && (
+      <span className="pod-retry">
+        {retryText(backoff)} <Countdown end={backoff.end} />
+      </span>
+    )
+  );
+}
+
+/** Tells assistive technology what the pod does not show. The visible text is the rest of its name. */
+const Unshown = ({ facts }: { readonly facts: readonly (string | false | undefined)[] }): ReactNode => {
+  const label = facts.filter(Boolean).join(", ");
+  return label && <i className="sr-only" role="img" aria-label={label} />;
+};
+
+type FaceProps = Pick<PodProps, "pod" | "level" | "room" | "isGone" | "badge" | "detail"> & {
+  readonly truth: boolean;
+  readonly sign: string;
+  readonly isChanged: boolean;
+  readonly isStateMarked: boolean;
+};
+
+function TileFace({ pod, level, room = TILE_ROOM, truth, sign }: FaceProps): ReactNode {
+  const [letter, showsNamespace] = [useWorkloadLetter(pod.workload), useShowsNamespaces()];
+  const keepsSuffix = letter === "" && !isInSystemNamespace(pod);
+  const isSquare = level === "square";
+  const { rows, isTagLarge } = tileOf(pod, room, { truth, sign, isSquare, keepsSuffix, showsNamespace });
+  const shown = new Map(rows.flat());
+  const draw = ([kind, words]: TilePart): ReactNode => {
+    if (kind === "icon") return isFilled(pod, truth) ? <Box /> : <PodStateIcon look={lookOf(pod, truth)} />;
+    if (kind === "sign") return <WorkloadSign sign={words} />;
+    if (kind === "restarts") return <Restarts count={pod.restarts} />;
+    if (kind === "retry") return <Retry pod={pod} truth={truth} />;
+    return (
+      <span
+        className={kind === "name" ? "podname" : `pod-${kind}`}
+        data-large={(kind === "tag" && isTagLarge) || undefined}
+      >
+        {words}
+      </span>
+    );
+  };
+  return (
+    <>
+      {rows.map((row, at) => (
+        <span key={at} className="pod-row">
+          {row.map((part) => (
+            <Fragment key={part[0]}>{draw(part)} </Fragment>
+          ))}
+        </span>
+      ))}
+      {pod.revision === "new" && !shown.has("revision") && <i className="pod-corner" />}
+      <Unshown
+        facts={[
+          shown.get("name") !== pod.shortName && pod.shortName,
+          !shown.has("word") && podStatusLabel(pod, truth),
+          pod.revision && text.revisions.long[pod.revision],
+        ]}
+      />
+    </>
+  );
+}
+
+function Face(props: FaceProps): ReactNode {
+  const { pod, level, room, isGone, badge, detail, truth, sign, isChanged, isStateMarked } = props;
+  const look = lookOf(pod, truth);
+  const { restarts, readyContainers: count, revision } = pod;
+  const isReady = look === "ready" && !isGone;
+  const icon = isGone ? <Cross /> : <PodStateIcon look={look} />;
+  const letter = isReady && sign && <WorkloadSign sign={sign} />;
+  const width = (room?.w ?? Infinity) - CARD.padding;
+  const wordings = isGone ? [text.pod.deleted] : podWordings(pod, truth);
+  const word = wordings.find((one) => wordWidth(one) <= width) ?? wordings.at(-1) ?? "";
+  const state = isGone ? word : podStatusLabel(pod, truth);
+  const long = revision && text.revisions.long[revision];
+  if (level === "square" || level === "dot")
+    return (
+      <>
+        {level === "dot" ? isAbnormal(pod, truth) && icon : isReady ? letter : icon}
+        {revision === "new" && <i className="pod-corner" />}
+        <Unshown facts={[pod.shortName, state, long]} />
+      </>
+    );
+  // The icon repeats the state, so it gives way to a long word.
+  const hasIcon = room ? wordWidth(word) + CARD.icon <= width : isGone || look !== "crash";
+  return (
+    <>
+      <span className="pod-head">
+        {level === "name" && (letter || icon)}
+        <Name className="podname" name={pod.shortName} />
+        {restarts > 0 && !isGone && <Restarts count={restarts} />}
+        {badge}
+      </span>
+      {level === "card" && (
+        <span className="podword">
+          {letter || (hasIcon && icon)}
+          <span className="pod-notes">
+            <Value isChanged={isStateMarked}>{word}</Value>{" "}
+            {count && !isGone && look !== "believed" && <b>{`${count.ready}/${count.total}`}</b>}{" "}
+            {!isGone && <Retry pod={pod} truth={truth} />}{" "}
+            {!badge && revision && !isGone && <b className="revision">{text.revisions.short[revision]}</b>}{" "}
+            {detail}{" "}
+            {restarts > 0 && (look === "ready" || look === "not-ready") && !isGone && (
+              <b className="text-bad">
+                <Value isChanged={isChanged}>{text.pod.restarts(restarts)}</Value>
+              </b>
+            )}
+          </span>
+        </span>
+      )}
+      <Unshown facts={[level === "name" && state, long]} />
+    </>
+  );
+}
+
+/** Its accessible name is its content, and its description the tooltip. Children, such as an address, come below. */
+export const Pod = memo(function Pod({
   pod,
   level,
-  isGone,
+  room,
+  isGone = false,
   isUnmarked,
   isApartFromNode,
   isCauseMarked,
@@ -66,67 +218,28 @@ export function Pod({
 }: PodProps): ReactNode {
   const [truth, isSelected, before] = [useTruth(), useSelected("pod", pod.uid), useSceneBefore()];
   const letter = useLetterBesideName(pod.workload, level !== "square");
-  const countdownId = useId();
   const change = isGone ? "gone" : podChange(isUnmarked ? undefined : before, pod, truth, !isApartFromNode);
-  const look = lookOf(pod, truth);
-  const { restarts, readyContainers: count, revision } = pod;
-  const backoff = level === "card" && !isGone ? nextBackoff(pod, truth) : undefined;
-  const icon = isGone ? <Cross /> : <PodStateIcon look={look} />;
-  const sign = letter && !omitsLetter && <WorkloadSign sign={letter} />;
-  const gone = { disabled: true, "data-gone-pod": pod.uid, "aria-label": `${pod.name}: ${text.pod.deleted}` };
+  const isChanged = change === "changed";
+  const Drawn = !isGone && (level === "tile" || (level === "square" && room)) ? TileFace : Face;
+  const hasOwnDescription = rest["aria-describedby"] ?? rest["aria-description"];
   return (
     <button
       type="button"
-      className={clsx("pod picture-pod", isSelected && "selected", className)}
-      {...(isGone ? gone : podAttributes(pod, truth))}
+      className={clsx("pod", isSelected && "selected", className)}
+      {...(isGone ? { disabled: true, "data-gone-pod": pod.uid } : podAttributes(pod, truth))}
       data-level={level}
       data-change={change}
+      tabIndex={level === "dot" && !isAbnormal(pod, truth) ? -1 : undefined}
       {...rest}
-      aria-describedby={clsx(backoff && countdownId, rest["aria-describedby"]) || undefined}
     >
-      {level === "square" ? (
-        look === "ready" && !isGone ? (
-          sign
-        ) : (
-          icon
-        )
-      ) : (
-        <span className="pod-head">
-          {level === "name" && (look === "ready" && !isGone && sign ? sign : icon)}
-          <Name className="podname" name={pod.shortName} />
-          {restarts > 0 && !isGone && (
-            <b className="pod-restarts" title={text.pod.restarts(restarts)}>
-              <RotateCw strokeWidth={3} aria-hidden />
-              {restarts}
-            </b>
-          )}
-          {badge}
-        </span>
-      )}
-      {level === "card" && (
-        <span className="podword">
-          {look === "ready" && !isGone && sign ? sign : icon}
-          <span className="pod-notes">
-            <Value isChanged={change === "changed" && !isCauseMarked}>
-              {isGone ? text.pod.deleted : podStatusLabel(pod, truth)}
-            </Value>{" "}
-            {count && !isGone && look !== "believed" && <b>{`${count.ready}/${count.total}`}</b>}{" "}
-            {backoff && (
-              <span>
-                · {text.pod.retryIn} <Countdown id={countdownId} end={backoff.end} />
-              </span>
-            )}{" "}
-            {!badge && revision && !isGone && <b className="revision">{text.revisions.short[revision]}</b>}{" "}
-            {detail}{" "}
-            {restarts > 0 && (look === "ready" || look === "not-ready") && !isGone && (
-              <b className="text-bad">
-                <Value isChanged={change === "changed"}>{text.pod.restarts(restarts)}</Value>
-              </b>
-            )}
-          </span>
-        </span>
-      )}
+      <Drawn
+        {...{ pod, room, isGone, badge, detail, truth, isChanged }}
+        level={isGone && level === "tile" ? "card" : level}
+        sign={omitsLetter ? "" : letter}
+        isStateMarked={isChanged && !isCauseMarked}
+      />
       {children}
+      {hasOwnDescription && !isGone && <Unshown facts={[podTitle(pod, truth)]} />}
     </button>
   );
-}
+});

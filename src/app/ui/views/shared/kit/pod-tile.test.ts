@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import type { PodView } from "../../../../worker/protocol/protocol";
-import { truncatePodName } from "./pod-cell";
+import { podWordings } from "./pod-state";
+import { stateWidth, tileOf, truncatePodName, type TileOptions } from "./pod-tile";
 import type { Scene } from "../../../../../scene/model/scene";
 import { isPodVisible } from "../pod-visibility";
 import { assignWorkloadLetters } from "../workload-letters";
@@ -18,6 +19,77 @@ it.each([
 
 it("can keep the suffix that tells a workload's pods apart", () =>
   expect(truncatePodName("nginx-minimal-x7k2p", 11, true)).toBe("nginx…x7k2p"));
+
+const READY = {
+  shortName: "web-x7k2p",
+  namespace: "default",
+  tag: "1.0",
+  look: "ready",
+  word: "ready",
+  status: "Running",
+  phase: "Running",
+  actual: "ready",
+  recorded: true,
+  restarts: 0,
+  timers: [],
+} as unknown as PodView;
+const CRASHING: PodView = {
+  ...READY,
+  look: "crash",
+  word: "crash",
+  status: "CrashLoopBackOff",
+  actual: "exited",
+  restarts: 3,
+  timers: [{ name: "crash-loop back-off", container: "web", start: 0, end: 1 }],
+};
+const NO_IMAGE: PodView = {
+  ...CRASHING,
+  word: "no-image",
+  status: "ImagePullBackOff",
+  restarts: 0,
+  timers: [{ name: "image pull back-off", container: "web", start: 0, end: 1 }],
+};
+
+/** The words of a tile, with a slash between two rows. */
+const wordsOf = (pod: PodView, w: number, h: number, options: Partial<TileOptions> = {}): string =>
+  tileOf(pod, { w, h }, { truth: true, sign: "", keepsSuffix: true, ...options })
+    .rows.map((row) => row.flatMap(([kind, words]) => (kind === "icon" ? [] : words)).join(" "))
+    .join(" / ");
+
+it.each<[string, PodView, number, number, string]>([
+  ["ready", READY, 6.2, 4.8, "1.0 / web-x7k2p"],
+  ["ready", READY, 4.6, 2.35, "1.0 / x7k2p"],
+  ["ready", READY, 6.2, 1.4, "web-x7k2p"],
+  ["restarted", { ...READY, restarts: 2 }, 6.2, 4.8, "1.0 2 / web-x7k2p"],
+  ["old", { ...READY, revision: "old" }, 6.2, 4.8, "1.0 old / web-x7k2p"],
+  ["long-tagged", { ...READY, tag: "1.27.3-alpine3.20" }, 6.2, 4.8, "1.27.3-alp… / web-x7k2p"],
+  ["dead", { ...READY, actual: "none" }, 6.2, 4.8, "1.0 / web-x7k2p / not running"],
+  ["dead", { ...READY, actual: "none" }, 6.2, 2.35, "1.0 x7k2p / not running"],
+  ["crashing", CRASHING, 9.4, 4.8, "1.0 3 / web-x7k2p / CrashLoopBackOff / restart in"],
+  ["crashing", CRASHING, 12.8, 2.35, "x7k2p 3 restart in / CrashLoopBackOff"],
+  ["crashing", CRASHING, 9.4, 1.4, "CrashLoopBackOff"],
+  ["crashing", CRASHING, 6.2, 4.8, "1.0 3 / web-x7k2p / Crashed"],
+  ["pulling", NO_IMAGE, 9.4, 4.8, "1.0 / web-x7k2p / ImagePullBackOff / next pull in"],
+])("fits a %s pod into a tile (%#)", (_, pod, w, h, words) => expect(wordsOf(pod, w, h)).toBe(words));
+
+it.each([CRASHING, NO_IMAGE, { ...CRASHING, status: "Init:CreateContainerConfigError" }])(
+  "has $status and its back-off whole in a tile of the width that it asks for",
+  (pod) => expect(wordsOf(pod, stateWidth(pod, true), 2.35)).toMatch(new RegExp(` in / ${pod.status}$`)),
+);
+
+it("has a square's tag only whole, and after its workload's letter", () => {
+  const square = (tag: string, sign = ""): string =>
+    wordsOf({ ...READY, tag }, 2.4, 2.4, { isSquare: true, sign });
+  expect([square("1.0"), square("latest"), square("1.0", "W")]).toEqual(["1.0", "", "W"]);
+});
+
+it.each([
+  ["OOMKilled", "crash", "OOMKilled"],
+  ["Completed", "exited", "Exited"],
+  ["Running", "crash", "Crashed"],
+] as const)("words an error with the status %s (%s) as %s", (status, word, expected) =>
+  expect(podWordings({ ...CRASHING, status, word }, true)[0]).toBe(expected),
+);
 
 it("rounds the time left in a back-off up to whole seconds", () =>
   expect([-1, 0.2, 99, 305].map((seconds) => countdownText(seconds * 1e6))).toEqual([
