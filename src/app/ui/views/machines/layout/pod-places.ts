@@ -49,7 +49,7 @@ const LETTERS = { suffix: 6, usual: 9, max: 28 };
 const ERROR_SPARE = 3.5;
 /** The smallest square that is a target for a pointer. */
 const MIN_SQUARE = 24;
-const SIDES = [48, 44, 40, 34, 29, MIN_SQUARE, 20, 14, 10, 7];
+const SIDES = [48, 44, 40, 34, 29, MIN_SQUARE, 20, 16, 12, 9, 7];
 
 export const lettersIn = (w: number, font = 20): number => Math.floor((w / font - TILE.across) / TILE.letter);
 const widthOf = (letters: number, font: number): number =>

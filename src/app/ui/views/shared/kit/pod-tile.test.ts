@@ -62,7 +62,7 @@ it.each<[string, PodView, number, number, string]>([
   ["ready", READY, 6.2, 1.4, "web-x7k2p"],
   ["restarted", { ...READY, restarts: 2 }, 6.2, 4.8, "1.0 2 / web-x7k2p"],
   ["old", { ...READY, revision: "old" }, 6.2, 4.8, "1.0 old / web-x7k2p"],
-  ["long-tagged", { ...READY, tag: "1.27.3-alpine3.20" }, 6.2, 4.8, "1.27.3-alp… / web-x7k2p"],
+  ["long-tagged", { ...READY, tag: "1.27.3-alpine3.20" }, 6.2, 4.8, "1.27.3-al… / web-x7k2p"],
   ["dead", { ...READY, actual: "none" }, 6.2, 4.8, "1.0 / web-x7k2p / not running"],
   ["dead", { ...READY, actual: "none" }, 6.2, 2.35, "1.0 x7k2p / not running"],
   ["crashing", CRASHING, 9.4, 4.8, "1.0 3 / web-x7k2p / CrashLoopBackOff / restart in"],
