@@ -25,8 +25,8 @@ test("a pod shows its ready containers, its back-off and each container's log", 
   await runFor(page, 60);
   const pod = page.locator('[data-pod="default/shop"]');
   await expect(pod).toContainText("1/2");
-  await expect(pod).toHaveAccessibleName(/1 of 2 containers ready.*In back-off/);
-  await expect(pod).toHaveAccessibleDescription(/^\d+s$/);
+  await expect(pod).toHaveAccessibleDescription(/1 of 2 containers ready.*In back-off/);
+  await expect(pod).toHaveAccessibleName(/1\/2 Restarts: \d shop (Error|CrashLoopBackOff) restart in \d+s$/);
   const left = await page.evaluate(() => {
     const { pods, time } = window.kubarium.scene();
     const timer = Object.values(pods).find(({ name }) => name === "shop")?.timers[0];

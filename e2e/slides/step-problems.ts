@@ -62,7 +62,7 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
       if (textOverflow === "ellipsis" || webkitLineClamp !== "none") box = outer;
       if (mayScroll && /auto|scroll/.test(overflowY) && frame.matches(".code-box, [data-slide-body]"))
         return false;
-      const isCard = frame.matches(".picture-card, .picture-node, .picture-pod, .box, .slide-picture, main");
+      const isCard = frame.matches(".picture-card, .picture-node, .pod, .box, .slide-picture, main");
       if (display === "contents" || display === "inline") continue;
       if (overflowX === "visible" && overflowY === "visible" && !isCard) continue;
       if (Math.max(outer.left - box.left, box.right - outer.right) > TOLERANCE) return true;

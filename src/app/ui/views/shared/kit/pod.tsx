@@ -76,7 +76,7 @@ const TILE_ROOM: Room = { w: 6.2, h: 3.4 };
 /** The widths of a card's border and padding, and of its icon (em). */
 const CARD = { padding: 1, icon: 1 };
 
-const Restarts = ({ count }: { readonly count: number }): ReactNode => (
+export const Restarts = ({ count }: { readonly count: number }): ReactNode => (
   <b className="pod-restarts" title={text.pod.restarts(count)}>
     <RotateCw strokeWidth={3} role="img" aria-label={text.pod.restartCount} />
     {count}
