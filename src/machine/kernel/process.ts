@@ -70,6 +70,8 @@ export class Process {
   /** The version of the process's binary; "" if it has none. */
   readonly version: string;
   readonly startedAt: Micros;
+  /** Undefined while it runs, and if it ended without telling its peers, as in a power failure. */
+  exitedAt: Micros | undefined;
   readonly exited: Future<ExitStatus>;
   readonly connections = new Set<Connection>();
   /** Datagram paths by destination host, maintained by the network. */
@@ -414,6 +416,8 @@ export class Process {
     this.cpuMilli = 0;
     this.memoryBytes = 0;
     this.host.processEnded(this, status, silent);
-    if (!silent) this.exited.resolve(status);
+    if (silent) return;
+    this.exitedAt = this.kernel.now;
+    this.exited.resolve(status);
   }
 }

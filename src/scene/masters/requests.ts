@@ -25,10 +25,26 @@ const senderBy = ({ kernel }: Cluster, time: number): Trail | undefined =>
 const actionOf = ({ history }: Cluster, trail: Trail | undefined): number =>
   history.entries.findLastIndex(({ at, command }) => at === trail?.at && command.type === trail.type);
 
-function stateOf(round: RequestRound, time: number): ClientRequest["state"] {
-  const { response, endedAt, at } = round;
-  // An API server responds within a minute, unless it has exited.
-  if (!response || !isBy(endedAt, time)) return time - at > MINUTE ? "timed-out" : "pending";
+/** True if the client of an `http` command has got an error instead of a response. The error may have any cause. */
+function hasLostConnection(cluster: Cluster, trail: Trail | undefined, time: number): boolean {
+  const command = cluster.history.entries[actionOf(cluster, trail)]?.command;
+  if (!trail || command?.type !== "http") return false;
+  return cluster.kernel.trace
+    .factsAfter(trail.fact)
+    .some(
+      (fact) =>
+        fact.kind === "answer" && fact.subject === command.id && fact.data.status === 0 && fact.at <= time,
+    );
+}
+
+function stateOf(cluster: Cluster, round: RequestRound, time: number): ClientRequest["state"] {
+  const { response, endedAt, at, process } = round;
+  if (!response || !isBy(endedAt, time)) {
+    const trail = isOperatorRequest(round) ? senderBy(cluster, at) : undefined;
+    if (isBy(process.exitedAt, time) || hasLostConnection(cluster, trail, time)) return "failed";
+    // An API server responds within a minute, unless it has lost power.
+    return time - at > MINUTE ? "timed-out" : "pending";
+  }
   if (response.status < 400) return "accepted";
   if (response.status < 500 && response.status !== 429) return "rejected";
   return isBlockedByEtcd(round, time) && (endedAt ?? at) - at > SECOND ? "timed-out" : "failed";
@@ -43,7 +59,7 @@ export function clientRequest(cluster: Cluster, round: RequestRound, time: numbe
     action: isOwn ? actionOf(cluster, senderBy(cluster, round.at)) : undefined,
     server,
     member: isBlockedByEtcd(round, time) ? server : undefined,
-    state: stateOf(round, time),
+    state: stateOf(cluster, round, time),
   };
 }
 
@@ -68,15 +84,7 @@ export function attemptOf(cluster: Cluster, time: number): ClientRequest | undef
     .findLast(({ cause }) => isCausedBy(cluster, cause, trail));
   const request = round && clientRequest(cluster, round, time);
   if (request && request.state !== "accepted") return request;
-  const isUnanswered = cluster.kernel.trace
-    .factsAfter(trail.fact)
-    .some(
-      (fact) =>
-        fact.kind === "answer" &&
-        fact.data.status === 0 &&
-        fact.at <= time &&
-        isCausedBy(cluster, fact.id, trail),
-    );
+  const isUnanswered = hasLostConnection(cluster, trail, time);
   if (!isUnanswered && (request || trail.type !== "http" || time - trail.at > MINUTE)) return undefined;
   const state = isUnanswered ? "failed" : "pending";
   return {

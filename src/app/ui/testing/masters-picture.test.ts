@@ -191,3 +191,37 @@ it("does not say that followers catch up with a write that a restore has discard
     hosts.map(() => ["missing", undefined]),
   );
 });
+
+it("says that a write has failed as soon as the load balancer resets its connection", () => {
+  const { world, model } = start(3);
+  for (const host of ["master-2", "master-3"]) world.do({ type: "power-off", host });
+  world.run(5 * SECOND);
+  const path = "/apis/apps/v1/namespaces/default/deployments/web/scale";
+  const headers = { "content-type": "application/merge-patch+json" };
+  let status: number | undefined;
+  world.cluster.onResponse("scale", (response) => (status = response.status));
+  world.do({
+    type: "http",
+    id: "scale",
+    request: { method: "PATCH", path, headers, body: { spec: { replicas: 4 } } },
+  });
+  world.run(SECOND);
+  const waitedAt = world.now;
+  world.until("the client has a result", () => status !== undefined);
+  expect([status, model().request?.state]).toEqual([0, "failed"]);
+  expect(mastersOf(world.cluster, waitedAt).attempt?.state).toBe("pending");
+});
+
+it("says that a typed write has failed as soon as its API server crashes", () => {
+  const { world, model, type } = start(3);
+  for (const host of ["master-2", "master-3"]) world.do({ type: "power-off", host });
+  world.run(20 * SECOND);
+  type(scale(4));
+  const waitedAt = world.now;
+  expect(model().request).toMatchObject({ server: "master-1", state: "pending" });
+  world.run(SECOND);
+  world.do({ type: "crash-process", host: "master-1", process: "kube-apiserver" });
+  world.run(SECOND);
+  expect(mastersOf(world.cluster).attempt?.state).toBe("failed");
+  expect(mastersOf(world.cluster, waitedAt).attempt?.state).toBe("pending");
+});
