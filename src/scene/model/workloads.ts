@@ -79,6 +79,8 @@ export interface WorkloadView {
   /** Set while a StatefulSet's next change waits for one of its pods. */
   readonly orderedWait?: OrderedWait;
   readonly system: boolean;
+  /** An installed extension of the cluster, such as an ingress controller. The views do not turn to it by themselves. */
+  readonly isAddOn?: true;
   /** A system workload on which no other workload depends. */
   readonly unused?: true;
   readonly given?: WorkloadSettings;

@@ -33,7 +33,7 @@ const EMPTY = { namespaces: [], hiddenKinds: [], workloads: [], cards: [], edges
  */
 function namespaceOf(
   stored: StoredObjects,
-  { selected, narratedIds = [], lastNamespace }: ObjectsQuery,
+  { selected, narratedIds = [], lastNamespace, ignoredNamespaces = [] }: ObjectsQuery,
 ): string {
   let captionNamespace: string | undefined;
   const withPods = new Set<string>();
@@ -42,7 +42,7 @@ function namespaceOf(
     if (namespace === undefined) continue;
     const mark = markOf(subject, object);
     if (mark === selected) return namespace;
-    if (isInSystemNamespace({ namespace })) continue;
+    if (isInSystemNamespace({ namespace }) || ignoredNamespaces.includes(namespace)) continue;
     if (object.kind === "Pod") withPods.add(namespace);
     const isCaptioned = narratedIds.includes(uid) || narratedIds.includes(mark.slice(mark.indexOf(":") + 1));
     if (isCaptioned && (captionNamespace === undefined || namespace === lastNamespace))

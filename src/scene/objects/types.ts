@@ -6,6 +6,8 @@ export interface ObjectsQuery {
   /** Up to three, separated by commas. Defaults to the namespace of the selection or caption, else `lastNamespace`. */
   readonly namespace?: string | null;
   readonly lastNamespace?: string | undefined;
+  /** A caption does not lead to these namespaces. */
+  readonly ignoredNamespaces?: readonly string[];
   /** The expanded workload, in a namespace with too many to draw. */
   readonly workload?: string | null;
   readonly hiddenKinds?: readonly HiddenKind[] | undefined;

@@ -7,6 +7,7 @@ import type { WorkloadView } from "../model/workloads";
 import { bareSetView, cronJobView, daemonSetView, deploymentView, jobView } from "./workload-view";
 import { progressOf } from "./workload-progress";
 import { isUnusedAddon } from "./unused-addon";
+import { isAddOn } from "./add-on";
 import { isProxy } from "./machine-part";
 
 /** Builds the ledger: one row per workload. ReplicaSets get a row only if they have no controller. */
@@ -63,7 +64,7 @@ export function workloadViews(
     rows.push({ ...jobView(j, podsOf.get(idOf("Job", j)) ?? []), ...progressOf(recorded, j) });
   for (const c of recorded.cronJobs.values())
     rows.push({ ...cronJobView(c, now), ...progressOf(recorded, c) });
-  return rows;
+  return rows.map((row) => (isAddOn(row) ? { ...row, isAddOn: true } : row));
 }
 
 function idOf(kind: string, { metadata }: { metadata: { namespace: string; name: string } }): string {

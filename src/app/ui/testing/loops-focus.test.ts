@@ -1,13 +1,15 @@
 import { expect, it } from "vitest";
 import "../../../engine/lazy/whole";
 import { SECOND } from "../../../machine/kernel/time";
+import { objectsOf } from "../../../scene/objects/objects";
 import { SceneBuilder } from "../../../scene/scene-builder";
 import { ClusterHarness } from "../../../testing/harness/cluster-harness";
 import type { MarkView } from "../../worker/protocol/protocol";
 import { followableIds } from "../views/shared/followable";
 import { isWireBroken } from "../views/machines/wires/broken-wires";
 import type { Wire } from "../views/machines/wires/wire-paths";
-import { focusOf } from "../views/shared/focus";
+import { addOnNamespaces, focusOf } from "../views/shared/focus";
+import { problemFocusOf } from "../views/shared/problem-focus";
 
 function start(config: ConstructorParameters<typeof ClusterHarness>[0]) {
   const world = new ClusterHarness(config);
@@ -41,6 +43,31 @@ it("follows a pod without an owner, a Job and a CronJob once the captions are ab
   expect(type("kubectl create job pi --image=busybox -- sleep 1")).toBe("Job/default/pi");
   expect(type("kubectl create cronjob tick --image=busybox --schedule='* * * * *' -- true", 70)).toBe(
     "CronJob/default/tick",
+  );
+});
+
+it("stays with the user's workload while an add-on is installed, until the user acts on that", () => {
+  const { world, run, type, focusAfter } = start({ masters: 1, workers: 2 });
+  const manifests = "https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider";
+  expect(type(`kubectl apply -f ${manifests}/cloud/deploy.yaml`, 2)).toBe("Deployment/default/web");
+  for (let second = 0; second < 30; second++) {
+    const scene = run(1);
+    expect(problemFocusOf(scene, scene.problems, followableIds(scene))).toBeUndefined();
+  }
+  const scene = run(1);
+  const query = {
+    lastNamespace: "default",
+    narratedIds: scene.captions
+      .flatMap(({ about }) => about)
+      .filter((id) => scene.pods[id]?.namespace === "ingress-nginx"),
+  };
+  expect(objectsOf(world.cluster, query)?.namespace).toBe("ingress-nginx");
+  expect(objectsOf(world.cluster, { ...query, ignoredNamespaces: addOnNamespaces(scene) })?.namespace).toBe(
+    "default",
+  );
+  const name = "ingress-nginx-controller";
+  expect(focusAfter(() => undefined, { key: "scale", values: { name, replicas: 2 } }, 1)).toBe(
+    `Deployment/ingress-nginx/${name}`,
   );
 });
 

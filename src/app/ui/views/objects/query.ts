@@ -27,7 +27,7 @@ export type ObjectsChoice = Required<
 /** @param captions undefined for a slide's step before */
 export const objectsRequest = (
   choice: ObjectsChoice,
-  context: Pick<ObjectsQuery, "at" | "lastNamespace" | "known">,
+  context: Pick<ObjectsQuery, "at" | "lastNamespace" | "ignoredNamespaces" | "known">,
   captions?: readonly CaptionView[],
 ): RequestOf<"objects"> => ({
   t: "objects",

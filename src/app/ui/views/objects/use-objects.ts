@@ -9,6 +9,7 @@ import { useSlide } from "../../core/session/slide";
 import { sendToWorker } from "../../core/session/worker-connection";
 import { useResultBefore } from "../shared/kit/changes";
 import { useIsOnSlide } from "../shared/on-slide";
+import { addOnNamespaces } from "../shared/focus";
 import { useFocusedNamespace, useProblemNamespace } from "../shared/focused-namespace";
 import { useBrokenLinks } from "../../core/scene/broken-links";
 import { useConcealsLinks } from "../../core/scene/concealed-links";
@@ -66,9 +67,19 @@ export function useObjects(captions: readonly CaptionView[]): Views {
         const at = looked ?? currentScene()?.time;
         const before = last.current;
         const known = before?.epoch === state.epoch ? before.view.version : undefined;
+        const scene = currentScene();
+        // Without a focus, a slide or a lesson decides what is shown.
+        const ignored = scene && focused ? addOnNamespaces(scene).filter((one) => one !== focused) : [];
         // A caption may have led elsewhere, so the focus counts only when it changes.
-        const lastNamespace = (before?.focused === focused ? undefined : focused) ?? before?.view.namespace;
-        const request = objectsRequest(choice, { at, known, lastNamespace }, captions);
+        const stays = before?.focused === focused && !ignored.includes(before?.view.namespace ?? "");
+        const lastNamespace = (stays ? undefined : focused) ?? before?.view.namespace;
+        const context = {
+          at,
+          known,
+          lastNamespace,
+          ...(ignored.length > 0 && { ignoredNamespaces: ignored }),
+        };
+        const request = objectsRequest(choice, context, captions);
         const view = (await sendToWorker(request, signal)) ?? before?.view;
         if (view) last.current = { view, epoch: state.epoch, focused };
         return view ?? null;

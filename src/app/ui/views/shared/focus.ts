@@ -3,7 +3,7 @@ import type { CaptionView, MarkView, Scene } from "../../../worker/protocol/prot
 
 interface FocusInput {
   readonly scene: Scene;
-  /** The ids that may get the focus without a selection. The first is the default. */
+  /** The ids that may get the focus without a selection. The default is the first that is no add-on. */
   readonly candidates: readonly string[];
   /** The user's actions up to the displayed time. */
   readonly marks: readonly MarkView[];
@@ -11,6 +11,11 @@ interface FocusInput {
 }
 
 export const isBarePod = (id: string): boolean => id.startsWith("Pod/");
+
+/** The namespaces into which add-ons are installed. */
+export const addOnNamespaces = ({ workloads }: Scene): string[] => [
+  ...new Set(Object.values(workloads).flatMap(({ isAddOn, namespace }) => (isAddOn ? namespace : []))),
+];
 
 /** The id of a workload, or of the workload of the pod with this UID. A CronJob stands for its Jobs. */
 export function workloadIdOf({ workloads, pods }: Scene, id: string): string {
@@ -29,10 +34,10 @@ function namedBy({ deed: action }: MarkView, { scene, candidates }: FocusInput):
   return candidates.filter((id) => serving.has(id)).slice(0, 1);
 }
 
-/** The workload that the newest action names, or else the first that a caption after it is about. */
+/** The workload that the newest action names, or else the first that a caption after it is about, except add-ons. */
 export function actedOn(input: FocusInput): string | undefined {
   const { scene, candidates, marks, story } = input;
-  const allowed = new Set(candidates);
+  const allowed = new Set(candidates.filter((id) => !scene.workloads[id]?.isAddOn));
   for (const mark of marks.toReversed()) {
     const [named, other] = namedBy(mark, input);
     if (named !== undefined && other === undefined) return named;
@@ -53,4 +58,7 @@ export const pastActionCount = (marks: readonly MarkView[], time: number): numbe
 
 /** The workload that was last acted on, else the default. */
 export const focusOf = (input: FocusInput): string =>
-  (input.candidates.length < 2 ? undefined : actedOn(input)) ?? input.candidates[0] ?? "";
+  (input.candidates.length < 2 ? undefined : actedOn(input)) ??
+  input.candidates.find((id) => !input.scene.workloads[id]?.isAddOn) ??
+  input.candidates[0] ??
+  "";

@@ -2,7 +2,7 @@
 import type { Problem } from "../../../../scene/model/problems";
 import { isInSystemNamespace } from "../../../../shared/kubernetes/system-namespace";
 import type { Scene } from "../../../worker/protocol/protocol";
-import { workloadIdOf } from "./focus";
+import { addOnNamespaces, workloadIdOf } from "./focus";
 
 export interface ProblemFocus {
   /** Worst first. Empty if no workload is at the end of the broken links. */
@@ -49,6 +49,7 @@ export function problemFocusOf(
   candidates: readonly string[],
 ): ProblemFocus | undefined {
   const allowed = new Set(candidates);
+  const addOns = addOnNamespaces(scene);
   const found = problems
     .filter(({ severity, system }) => severity !== "progress" && !system)
     .flatMap((problem) => {
@@ -58,7 +59,9 @@ export function problemFocusOf(
         .find((id) => allowed.has(id));
       const view = scene.pods[subject.id] ?? scene.services[subject.id] ?? scene.volumes[subject.id];
       const namespace = (workload ?? link?.from)?.split("/")[1] ?? view?.namespace;
-      return namespace && !isInSystemNamespace({ namespace }) ? [{ workload, namespace }] : [];
+      // An add-on waits for its own parts while it is installed.
+      const isAddOn = workload ? scene.workloads[workload]?.isAddOn : addOns.includes(namespace ?? "");
+      return namespace && !isAddOn && !isInSystemNamespace({ namespace }) ? [{ workload, namespace }] : [];
     });
   const workloads = [...new Set(found.flatMap(({ workload }) => workload ?? []))];
   return found[0] && { workloads, namespace: found[0].namespace };
