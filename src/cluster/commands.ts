@@ -8,7 +8,7 @@
 import { COMPONENTS, isComponent } from "../shared/contracts/components";
 import { FAULT_TARGETS, type FaultCommand, type LeakCommand } from "../shared/contracts/faults";
 import type { FolderUpdate } from "../shared/contracts/folders";
-import type { MachineSpec } from "../shared/contracts/machine-spec";
+import { MAX_WORKERS, type MachineSpec } from "../shared/contracts/machine-spec";
 import type { StartStopCommand } from "../shared/contracts/start-stop";
 import { err, ok } from "../shared/result";
 import { describeInput } from "../shared/text/describe-input";
@@ -114,8 +114,8 @@ type UserAction =
   | MasterCommand
   | StartStopCommand<"start-component">
   | StartStopCommand<"stop-component">
-  /** Add a worker, named with the next free `worker-N`. */
-  | { readonly type: "add-worker" }
+  /** Add `count` workers, or one, each named with the next free `worker-N`. */
+  | { readonly type: "add-worker"; readonly count?: number }
   /** Power off a worker and remove it permanently from the cloud or rack. */
   | { readonly type: "remove-worker"; readonly host: string }
   /** Set the rate of user requests to a Service's external address or node port. */
@@ -275,8 +275,13 @@ export const COMMANDS: { readonly [T in keyof CommandByType]: CommandDefinition<
   "stop-component": START_STOP,
   "add-worker": {
     strings: [],
-    plan: ({ machines }) =>
-      machines.canAddWorker ? ok(() => machines.addWorker()) : err("worker limit reached"),
+    validate: ({ count = 1 }) => rangeError("count", count, 1, MAX_WORKERS),
+    plan: ({ machines }, { count = 1 }) =>
+      machines.canAddWorkers(count)
+        ? ok(() => {
+            for (let added = 0; added < count; added++) machines.addWorker();
+          })
+        : err("worker limit reached"),
   },
   "remove-worker": {
     ...HOST,

@@ -3,6 +3,7 @@ import {
   controlPlaneConflict,
   type ControlPlaneConflict,
 } from "../shared/contracts/control-plane";
+import { MAX_WORKERS } from "../shared/contracts/machine-spec";
 import { MAX_MASTERS } from "../shared/contracts/masters";
 import { describeInput } from "../shared/text/describe-input";
 import type { ClusterConfig } from "./commands";
@@ -11,8 +12,6 @@ import { integer, machineFaults, type ConfigFault, type FieldRule } from "./mach
 
 export const DEFAULT_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
 export const EMPTY_CONFIG: ClusterConfig = EMPTY_CLUSTER;
-
-export const MAX_WORKERS = 5000;
 
 const MAX_SEED = 0xffffffff;
 const MAX_TRAFFIC = 1000;

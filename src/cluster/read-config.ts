@@ -3,7 +3,8 @@ import { isRecord } from "../shared/data/record";
 import { own } from "../shared/data/own";
 import type { ClusterConfig } from "./commands";
 import { normalizeMachines, type ConfigFault } from "./machine-config";
-import { faultsOf, fields, MAX_WORKERS, EMPTY_CONFIG, DEFAULT_CONFIG } from "./config";
+import { MAX_WORKERS } from "../shared/contracts/machine-spec";
+import { faultsOf, fields, EMPTY_CONFIG, DEFAULT_CONFIG } from "./config";
 
 /** Reads a user-written configuration. Missing and invalid fields get their defaults. */
 export function readConfig(

@@ -167,7 +167,7 @@ export type Fault =
 
 export type Command =
   | { type: "power-off" | "power-on" | "remove-worker" | "remove-master" | "replace-master"; host: string }
-  | { type: "add-worker" }
+  | { type: "add-worker"; count?: number }
   | { type: "add-master"; independent?: boolean }
   | { type: "fault"; fault: Fault; target: string; on: boolean; seconds?: number }
   | { type: "crash-process"; host: string; process: string }

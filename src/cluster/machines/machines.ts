@@ -1,4 +1,4 @@
-import type { MachineSpec } from "../../shared/contracts/machine-spec";
+import { MAX_WORKERS, type MachineSpec } from "../../shared/contracts/machine-spec";
 import { addressBits, isWithin, parseCidr } from "../../kubernetes/api/notation/cidr";
 import { Cloud } from "../../kubernetes/cloud/cloud";
 import { cloudControllerManagerProgram } from "../../kubernetes/cloud/cloud-controller-manager";
@@ -17,7 +17,6 @@ import type { KubeletOptions } from "../../kubernetes/node/kubelet/options";
 import type { ClusterConfig } from "../commands";
 import { settingsChecker, withSettingsCheck } from "../settings/startup";
 import { componentPrograms } from "../components/components";
-import { MAX_WORKERS } from "../config";
 import { COMPONENT_IMAGES } from "../bootstrap/images";
 import { loadBalancerProgram, type LoadBalancerConfig } from "./load-balancer";
 import {
@@ -145,8 +144,8 @@ export class Machines {
     };
   }
 
-  get canAddWorker(): boolean {
-    return this.#lastWorker < MAX_WORKERS;
+  canAddWorkers(count: number): boolean {
+    return this.#lastWorker + count <= MAX_WORKERS;
   }
 
   addWorker(): void {

@@ -1,3 +1,5 @@
+export const MAX_WORKERS = 5000;
+
 /** A machine in a cluster configuration. Amounts are Kubernetes quantities: `cpu: 500m`, `memory: 16Gi`. */
 export interface MachineSpec {
   readonly name: string;

@@ -24,6 +24,7 @@ export const selected: Pick<Translations["text"], "selection" | "inspector"> = {
     restart: "Neustart",
     apiDown: "API aus",
     apiUp: "API an",
+    workerLimit: (max) => `Ein Cluster kann höchstens ${max} Worker haben.`,
     rate: (perSecond) => `${perSecond}/s`,
   },
 

@@ -23,6 +23,7 @@ export const selected = {
     restart: "Restart",
     apiDown: "API down",
     apiUp: "API up",
+    workerLimit: (max: number) => `A cluster can have at most ${max} workers.`,
     rate: (perSecond: number) => `${perSecond}/s`,
   },
 

@@ -39,6 +39,7 @@ export function userActionOf(command: Command): UserAction {
     case "fault":
       return { key: "fault", values: { fault: command.fault, target: command.target, on: command.on } };
     case "add-worker":
+      return { key: command.type, values: command.count ? { count: command.count } : {} };
     case "add-master":
       return { key: command.type, values: {} };
     case "set-traffic":

@@ -2,6 +2,7 @@
 import { create } from "zustand";
 import { parseDrainError, drainCommandLine } from "../../../../shared/kubernetes/kubectl-drain";
 import { text } from "../../../i18n/text";
+import type { Scene } from "../../../worker/protocol/protocol";
 import { noteKubectl } from "../session/kubectl-log";
 import { send } from "../session/session-transport";
 import { onTerminalEvent } from "../session/terminal-events";
@@ -11,6 +12,14 @@ import { without } from "./without";
 
 /** The id of the running drain command, by node; "" until it starts. */
 export const useDrains = create<Readonly<Record<string, string>>>()(() => ({}));
+
+/** True for a cordoned node that has only the pods that a drain leaves: static pods, and those of DaemonSets. */
+export const isDrained = (scene: Pick<Scene, "hosts" | "pods"> | null, host: string): boolean =>
+  scene?.hosts[host]?.node?.schedulable === false &&
+  Object.values(scene.pods).every(
+    ({ node, system, recorded, workload }) =>
+      node !== host || system || !recorded || workload.startsWith("DaemonSet/"),
+  );
 
 const WIDTH = 200;
 

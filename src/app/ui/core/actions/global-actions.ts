@@ -37,7 +37,7 @@ import {
 } from "../settings/ui-store";
 import { capacityAction } from "./capacity-action";
 import { followItAction } from "./inside-actions";
-import { cancelBurst, hasBurst } from "./scaling";
+import { cancelBurst, hasBurst } from "./burst";
 import { attempt } from "./requests";
 import { setDock } from "../navigation/navigation";
 import { notifyPlayPressed } from "../playback/clock";

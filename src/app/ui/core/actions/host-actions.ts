@@ -8,7 +8,8 @@ import { run } from "../session/session-transport";
 import { noteKubectl } from "../session/kubectl-log";
 import { getLayer, inspect, openLayer } from "../navigation/navigation";
 import type { LayerOf } from "../navigation/layers";
-import { drain, stopDraining, useDrains } from "./draining";
+import { addWorker, workerLimitReason } from "./adding-workers";
+import { drain, isDrained, stopDraining, useDrains } from "./draining";
 import { requestOrToast, attempt, cordonRequest } from "./requests";
 import { proxyNodeOf } from "./start-stop";
 import type { Action, ActionContext } from "./types";
@@ -132,6 +133,7 @@ const drainAction: Action = {
   id: "drain",
   group: "selected",
   main: ({ entity }) => (isDraining(entity?.id) ? text.selection.stop : text.menu.drain),
+  isMain: ({ scene, entity }) => isDraining(entity?.id) || !isDrained(scene, entity?.id ?? ""),
   label: ({ entity }) => (isDraining(entity?.id) ? text.menu.stopDraining : text.menu.drain),
   of: (label, name) => text.menu.of(label, name),
   kubectl: ({ entity }) => (isDraining(entity?.id) ? "" : drainCommandLine(entity?.id ?? "")),
@@ -144,9 +146,11 @@ const drainAction: Action = {
   },
 };
 
-const cordonAction: Action = {
+export const cordonAction: Action = {
   id: "cordon",
   group: "selected",
+  main: () => text.menu.uncordon,
+  isMain: (context) => hostOf(context)?.node?.schedulable === false && !isDraining(context.entity?.id),
   of: (label, name) => text.menu.of(label, name),
   label: (context) => (hostOf(context)?.node?.schedulable === false ? text.menu.uncordon : text.menu.cordon),
   kubectl: (context) => {
@@ -235,7 +239,8 @@ export const addWorkerAction: Action = {
   group: "cluster",
   label: () => text.menu.addWorker,
   shown: (context) => hostOf(context)?.kind === "cloud" || hostOf(context)?.kind === "worker",
-  perform: () => commandOn(text.menu.addWorker, { type: "add-worker" }),
+  disabledReason: workerLimitReason,
+  perform: addWorker,
 };
 
 const cloudAction: Action = {

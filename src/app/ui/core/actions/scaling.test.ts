@@ -3,18 +3,15 @@ import type { HttpRequestSpec, WorkloadView } from "../../../worker/protocol/pro
 import { useCluster } from "../scene/cluster-store";
 import { flushDeferredActions, flushHeldAction, useStartupProgress } from "../session/startup-progress";
 import { useUi } from "../settings/ui-store";
-import {
-  cancelBurst,
-  MAX_STAGE_REPLICAS,
-  scaleBy,
-  scaleTo,
-  usePendingReplicas,
-  targetReplicasOf,
-} from "./scaling";
+import { addWorker, usePendingWorkers } from "./adding-workers";
+import { cancelBurst } from "./burst";
+import { MAX_STAGE_REPLICAS, scaleBy, scaleTo, usePendingReplicas, targetReplicasOf } from "./scaling";
 
 const requested: number[] = [];
+const commands: unknown[] = [];
 const responders: ((status: number) => void)[] = [];
 vi.mock("../session/session-transport", () => ({
+  run: async (command: unknown) => void commands.push(command),
   requestApi: ({ body }: HttpRequestSpec) => {
     requested.push((body as { spec: { replicas: number } }).spec.replicas);
     return new Promise((resolve) => {
@@ -147,4 +144,17 @@ describe("scaling from the stage", () => {
     expect(requested).toEqual([4]);
     expect(targetReplicasOf(web(3))).toBe(3);
   });
+});
+
+it("adds workers by one command for each burst, which another control's click ends and Undo takes back", () => {
+  for (let click = 0; click < 11; click++) addWorker();
+  expect([usePendingWorkers.getState(), commands]).toEqual([11, []]);
+  scaleBy(web(3), 1);
+  addWorker();
+  flushDeferredActions();
+  addWorker();
+  cancelBurst();
+  flushDeferredActions();
+  expect(commands).toStrictEqual([{ type: "add-worker", count: 11 }, { type: "add-worker" }]);
+  expect([requested, usePendingWorkers.getState()]).toEqual([[4], 0]);
 });

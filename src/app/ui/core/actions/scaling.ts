@@ -5,9 +5,9 @@ import type { WorkloadView } from "../../../worker/protocol/protocol";
 import { text } from "../../../i18n/text";
 import { sceneOf, useCluster, type ClusterState } from "../scene/cluster-store";
 import { noteKubectl } from "../session/kubectl-log";
-import { trackWork } from "../scheduling/pending-work";
-import { deferAction, holdAction } from "../session/startup-progress";
+import { deferAction } from "../session/startup-progress";
 import { toast } from "../settings/ui-store";
+import { cancelBurst, extendBurst, hasBurst } from "./burst";
 import { namespaceFlag } from "./kubectl-args";
 import { requestOrToast, scaleRequest } from "./requests";
 import { without } from "./without";
@@ -52,18 +52,6 @@ export const canScaleTo = (workload: WorkloadView, replicas: number): boolean =>
 export const scaleCommand = ({ kind, name, namespace }: WorkloadView, replicas: number | "N"): string =>
   `kubectl scale ${kind.toLowerCase()}/${name} --replicas=${replicas}${namespaceFlag(namespace)}`;
 
-/** Clicks on + or − that are less than this apart are one action. */
-const BURST_GAP_MS = 600;
-
-interface Burst {
-  readonly id: string;
-  readonly extend: () => void;
-  readonly end: () => void;
-  readonly cancel: () => void;
-}
-
-/** The clicks that have not been sent yet. */
-let burst: Burst | undefined;
 /** The workloads whose request awaits its response. */
 const inFlight = new Set<string>();
 
@@ -80,10 +68,10 @@ async function keepScaling(workload: WorkloadView): Promise<void> {
     // The worker posts a frame before each response, so the clock is current.
     const { epoch, clock } = useCluster.getState();
     accepted.set(id, { replicas, epoch, time: clock.time });
-    if (pendingFor(workload) === replicas || burst?.id === id) break;
+    if (pendingFor(workload) === replicas || hasBurst(id)) break;
   }
   inFlight.delete(id);
-  if (burst?.id !== id) dropPending(id);
+  if (!hasBurst(id)) dropPending(id);
 }
 
 function sendTarget(workload: WorkloadView): void {
@@ -99,7 +87,7 @@ export function scaleTo(workload: WorkloadView, replicas: number): void {
     toast("info", text.ledger.tooMany(replicas), text.ledger.replicaLimit(MAX_STAGE_REPLICAS));
     return;
   }
-  if (burst?.id === workload.id) burst.cancel();
+  if (hasBurst(workload.id)) cancelBurst();
   usePendingReplicas.setState({ [workload.id]: replicas });
   if (!inFlight.has(workload.id)) sendTarget(workload);
 }
@@ -112,55 +100,24 @@ export function scaleToTyped(workload: WorkloadView, typed: string): void {
   else if (replicas !== undefined && replicas !== targetReplicasOf(workload)) scaleTo(workload, replicas);
 }
 
-/** Ends after a pause in the clicks, or before any other action. Clicks that cancel out send nothing. */
-function beginBurst(workload: WorkloadView): Burst {
-  const { id } = workload;
-  const before = pendingFor(workload);
-  let timer: ReturnType<typeof setTimeout> | undefined;
-  let onEnd = (): void => undefined;
-  void trackWork(new Promise<void>((resolve) => (onEnd = resolve)));
-  const close = (): void => {
-    holdAction(undefined);
-    clearTimeout(timer);
-    burst = undefined;
-    onEnd();
-  };
-  const cancel = (): void => {
-    close();
-    if (before === undefined || !inFlight.has(id)) dropPending(id);
-    else usePendingReplicas.setState({ [id]: before });
-  };
-  const end = (): void => {
-    close();
-    if (inFlight.has(id)) return;
-    const state = useCluster.getState();
-    if (pendingFor(workload) === acceptedReplicasOf(sceneOf(state)?.workloads[id] ?? workload, state))
-      dropPending(id);
-    else sendTarget(workload);
-  };
-  holdAction(end);
-  const extend = (): void => {
-    clearTimeout(timer);
-    timer = setTimeout(end, BURST_GAP_MS);
-  };
-  return { id, end, extend, cancel };
-}
-
-/** Counts a click on + or −. */
+/** Counts a click on + or −. Clicks that cancel out send nothing. */
 export function scaleBy(workload: WorkloadView, by: number): void {
   const replicas = targetReplicasOf(workload) + by;
   if (!canScaleTo(workload, replicas)) return;
-  if (burst?.id !== workload.id) burst?.end();
-  burst ??= beginBurst(workload);
-  burst.extend();
-  usePendingReplicas.setState({ [workload.id]: replicas });
-}
-
-export const hasBurst = (): boolean => burst !== undefined;
-
-/** Takes back the clicks that have not been sent. @returns whether there were any */
-export function cancelBurst(): boolean {
-  if (!burst) return false;
-  burst.cancel();
-  return true;
+  const { id } = workload;
+  const before = pendingFor(workload);
+  extendBurst(id, {
+    send: () => {
+      if (inFlight.has(id)) return;
+      const state = useCluster.getState();
+      if (pendingFor(workload) === acceptedReplicasOf(sceneOf(state)?.workloads[id] ?? workload, state))
+        dropPending(id);
+      else sendTarget(workload);
+    },
+    discard: () => {
+      if (before === undefined || !inFlight.has(id)) dropPending(id);
+      else usePendingReplicas.setState({ [id]: before });
+    },
+  });
+  usePendingReplicas.setState({ [id]: replicas });
 }

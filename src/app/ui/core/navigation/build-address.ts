@@ -3,6 +3,7 @@
  * `masters`, `workers`, `seed` and `cloud`.
  */
 import type { AddressParams } from "../../../../shared/contracts/address-params";
+import { MAX_WORKERS } from "../../../../shared/contracts/machine-spec";
 import { DEFAULT_CLUSTER, EMPTY_CLUSTER } from "../../../../cluster/default-cluster";
 import type { ClusterConfig } from "../../../worker/protocol/protocol";
 import {
@@ -13,7 +14,6 @@ import {
 
 export const EMPTY_CONFIG: ClusterConfig = EMPTY_CLUSTER;
 export const MASTER_COUNTS: readonly number[] = [1, 3, 5, 7];
-export const MAX_WORKERS = 5000;
 export const MAX_SEED = 2 ** 32 - 1;
 
 const OPTIONS = ["masters", "workers", "seed", "cloud", "controlPlane"] as const;

@@ -10,7 +10,8 @@ import { Checkbox, Field, GroupLabel, TextArea } from "../../core/components/fie
 import { WholeNumberInput } from "../../core/components/whole-number-input";
 import { menuMessages } from "../../../i18n/menus";
 import { text } from "../../../i18n/text";
-import { MASTER_COUNTS, MAX_SEED, MAX_WORKERS } from "../../core/navigation/build-address";
+import { MAX_WORKERS } from "../../../../shared/contracts/machine-spec";
+import { MASTER_COUNTS, MAX_SEED } from "../../core/navigation/build-address";
 import { DEFAULT_CONFIG, useCluster } from "../../core/scene/cluster-store";
 import { startSession } from "../../core/session/stage";
 import { closeLayer, select } from "../../core/navigation/navigation";
