@@ -45,6 +45,19 @@ export const about: AboutMessages = {
   poweredOff: (count) => `Ohne Strom: ${count}.`,
   pending: (count) => `${plural(count, "Pod wartet", "Pods warten")}.`,
   members: (up, total) => `Laufende Mitglieder von etcd: ${up} von ${total}.`,
+  needed: (count) => `Ein Schreibvorgang braucht ${count}, also mehr als die Hälfte.`,
+  etcdRoles: {
+    leader: "Das etcd-Mitglied ist der Leader.",
+    follower: "Das etcd-Mitglied ist ein Follower.",
+    candidate: "Das etcd-Mitglied kandidiert bei einer Wahl.",
+    "pre-candidate": "Das etcd-Mitglied schlägt eine Wahl vor.",
+    learner: "Das etcd-Mitglied ist ein Learner.",
+  },
+  leading: (components) => `Leader: ${components}.`,
+  standby: (components) => `In Bereitschaft: ${components}.`,
+  drained: "Der Node ist geleert: Ein Drain hat keinen Pod mehr zu entfernen.",
+  rate: (perSecond) => `Sie senden ${plural(perSecond, "Anfrage", "Anfragen")} pro Sekunde.`,
+  failed: (count, total) => `Fehlgeschlagen: ${count} der letzten ${total}.`,
   backends: (healthy, total) => `API-Server, die seinen Health Check bestehen: ${healthy} von ${total}.`,
   cloud: (isUp, machines, loadBalancers) =>
     `Ihre API ist ${isUp ? "erreichbar" : "ausgefallen"}. Sie betreibt ` +

@@ -43,6 +43,19 @@ export const about = {
   poweredOff: (count: number) => `Powered off: ${count}.`,
   pending: (count: number) => `${plural(count, "pod is", "pods are")} waiting.`,
   members: (up: number, total: number) => `etcd members that are up: ${up} of ${total}.`,
+  needed: (count: number) => `A write needs ${count}, which is more than half.`,
+  etcdRoles: {
+    leader: "The etcd member is the leader.",
+    follower: "The etcd member is a follower.",
+    candidate: "The etcd member is a candidate in an election.",
+    "pre-candidate": "The etcd member is asking for an election.",
+    learner: "The etcd member is a learner.",
+  },
+  leading: (components: string) => `Leading: ${components}.`,
+  standby: (components: string) => `On standby: ${components}.`,
+  drained: "It is drained: no pod is left to evict.",
+  rate: (perSecond: number) => `They send ${plural(perSecond, "request")} per second.`,
+  failed: (count: number, total: number) => `Failed: ${count} of the last ${total}.`,
   backends: (healthy: number, total: number) =>
     `API servers that pass its health check: ${healthy} of ${total}.`,
   cloud: (isUp: boolean, machines: number, loadBalancers: number) =>

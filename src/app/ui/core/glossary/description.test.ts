@@ -7,6 +7,7 @@ import { SECOND } from "../../../../machine/kernel/time";
 import { ClusterHarness } from "../../../../testing/harness/cluster-harness";
 import { KubectlStation } from "../../../../testing/harness/kubectl";
 import type { Scene } from "../../../worker/protocol/protocol";
+import { contextOf, mainActions } from "../actions/registry";
 import { DEFAULT_CONFIG } from "../scene/cluster-store";
 import type { Entity, EntityKind } from "../navigation/entity-mark";
 import { targetOf } from "../scene/use-inspection";
@@ -21,10 +22,10 @@ function runFor(seconds: number): void {
   scene = new SceneBuilder(world.cluster).snapshot();
 }
 
-function descriptionOf(entity: Entity, truth = true): Description {
+function descriptionOf(entity: Entity, truth = true, of = world, at = scene): Description {
   const target = targetOf(entity);
-  const found = target && inspect(world.cluster, target);
-  return describeEntity(entity, { scene, config: DEFAULT_CONFIG, found, glossary, truth });
+  const found = target && inspect(of.cluster, target);
+  return describeEntity(entity, { scene: at, config: DEFAULT_CONFIG, found, glossary, truth });
 }
 
 const stateOf = (kind: EntityKind, id: string, truth = true): string =>
@@ -88,6 +89,32 @@ it("names the problem of a failing pod, and the progress of a Job", () => {
   expect(stateOf("workload", "Job/default/five")).toMatch(/^Completions: 0 of 5\./);
 });
 
+it("tells what the map leaves out at rest", () => {
+  const three = new ClusterHarness({ masters: 3, workers: 1, traffic: 2 });
+  three.run(10 * SECOND);
+  const own = new SceneBuilder(three.cluster).snapshot();
+  const state = (kind: EntityKind, id: string): string =>
+    descriptionOf({ kind, id }, true, three, own).state.join(" ");
+  const masters = ["master-1", "master-2", "master-3"];
+  const quorum = "up: 3 of 3. A write needs 2, which is more than half.";
+  for (const host of masters) {
+    const { etcd, processes = [] } = own.hosts[host] ?? {};
+    const leads = processes.some(({ name, role }) => name === "kube-scheduler" && role === "leading");
+    expect(state("host", host)).toMatch(new RegExp(`has been ready .* member is \\w+ ${etcd?.role}`));
+    expect(state("host", host)).toMatch(
+      leads ? /Leading: [^.]*kube-scheduler/ : /standby: [^.]*kube-scheduler/,
+    );
+    expect(state("process", `${host}/kube-scheduler`)).toContain(
+      leads ? "This kube-scheduler is the leader" : "on standby",
+    );
+    expect(state("process", `${host}/etcd`)).toContain(etcd?.role);
+    expect(state("process", `${host}/etcd`)).toContain(quorum);
+  }
+  for (const symbol of ["rail/", "frame/masters"]) expect(state("symbol", symbol)).toContain(quorum);
+  expect(state("service", "default/web")).toMatch(/3 ready pods/);
+  expect(state("host", "users")).toBe("All requests succeed. They send 2 requests per second.");
+});
+
 it("reports an undetected power cut only while the actual state is shown", () => {
   const pod = Object.values(scene.pods).find(({ name }) => name.startsWith("web-"));
   const { uid = "", node = "" } = pod ?? {};
@@ -107,4 +134,25 @@ it("reports an undetected power cut only while the actual state is shown", () =>
   expect(stateOf("workload", "Deployment/default/web", false)).toBe("3 desired, 3 reported ready.");
   expect(stateOf("symbol", `rules/${node}`)).toContain("no rules");
   expect(stateOf("symbol", "frame/workers")).toContain("Powered off: 1");
+  runFor(10);
+  expect(stateOf("host", "users")).toMatch(/Failed: [1-9]\d* of the last \d+/);
+});
+
+it("says that a node is cordoned or drained, and offers Uncordon, and Drain only while pods are left", () => {
+  world = new ClusterHarness({ masters: 1, workers: 2 });
+  const after = (line: string): readonly [string, string[]] => {
+    new KubectlStation(world).run(line);
+    runFor(5);
+    const context = contextOf({ kind: "host", id: "worker-1" });
+    const labels = mainActions({ ...context, scene }).map((action) => action.label({ ...context, scene }));
+    return [stateOf("host", "worker-1", false), labels.filter((label) => /drain|cordon/i.test(label))];
+  };
+  const cordoned = "worker-1 is cordoned: it accepts no new pods.";
+  const ready = "worker-1 is reported as Ready.";
+  expect(after("cordon worker-1")).toEqual([`${cordoned} ${ready}`, ["Drain", "Uncordon"]]);
+  expect(after("drain worker-1 --ignore-daemonsets --delete-emptydir-data")).toEqual([
+    `${cordoned} It is drained: no pod is left to evict. ${ready}`,
+    ["Uncordon"],
+  ]);
+  expect(after("uncordon worker-1")).toEqual([ready, ["Drain"]]);
 });

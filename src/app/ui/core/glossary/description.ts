@@ -4,11 +4,12 @@ import { text } from "../../../i18n/text";
 import { podProblemText, titleText } from "../../../i18n/views";
 import { reasonText, whyMessages } from "../../../i18n/why";
 import type { Reason, ReasonKey } from "../../../../scene/why/reasons";
-import { baseName } from "../../../../shared/text/path";
-import type { Inspection, PodView, WorkloadView } from "../../../worker/protocol/protocol";
+import { baseName, firstPart } from "../../../../shared/text/path";
+import type { HostView, Inspection, PodView, Scene, WorkloadView } from "../../../worker/protocol/protocol";
+import { isDrained } from "../actions/draining";
 import type { Entity } from "../navigation/entity-mark";
 import { termsOf } from "./entity-terms";
-import { describeSymbol, type Description, type DescriptionInput } from "./symbol-description";
+import { describeSymbol, quorumState, type Description, type DescriptionInput } from "./symbol-description";
 
 /** Reasons that explain why a healthy pod or workload exists, which is no part of its state. */
 const ORIGINS: ReadonlySet<ReasonKey> = new Set([
@@ -82,6 +83,33 @@ function hostDiagnosis(host: string, { really, reasons }: Inspection["why"], tru
   ];
 }
 
+function cordonState(host: string, scene: Scene): string[] {
+  if (scene.hosts[host]?.node?.schedulable !== false) return [];
+  const cordoned = reasonText({ key: "cordoned", values: { host } });
+  return isDrained(scene, host) ? [cordoned, aboutMessages().drained] : [cordoned];
+}
+
+const etcdRoleOf = (host: HostView | undefined): string[] =>
+  host?.etcd ? [aboutMessages().etcdRoles[host.etcd.role]] : [];
+
+/** The role of a master's etcd member, and which of its components lead or stand by. */
+function rolesOf(host: HostView | undefined): string[] {
+  const elected = (["leading", "standby"] as const).flatMap((role) => {
+    const own = host?.processes.filter((one) => one.alive && one.role === role && one.name !== "etcd") ?? [];
+    return own.length > 0 ? aboutMessages()[role](own.map(({ name }) => name).join(", ")) : [];
+  });
+  return [...etcdRoleOf(host), ...elected];
+}
+
+function usersState({ traffic: { requestsPerSecond, responses = [] } }: Scene): string[] {
+  const { rate, failed } = aboutMessages();
+  const failures = responses.filter((isOk) => !isOk).length;
+  return [
+    ...(requestsPerSecond > 0 ? [rate(requestsPerSecond)] : []),
+    ...(failures > 0 ? [failed(failures, responses.length)] : []),
+  ];
+}
+
 function hostState(host: string, input: DescriptionInput): string[] {
   const { scene, found, truth } = input;
   const words = aboutMessages();
@@ -92,13 +120,21 @@ function hostState(host: string, input: DescriptionInput): string[] {
   const backends = scene.hosts[host]?.processes.find(({ detail }) => detail?.key === "backends")?.detail;
   if (backends?.key === "backends") return [words.backends(backends.healthy, backends.all), ...actual];
   if (found?.activity && actual.length > 0) return actual;
-  return found ? hostDiagnosis(host, found.why, truth) : [];
+  if (!found) return [];
+  const diagnosis = hostDiagnosis(host, found.why, truth);
+  const details = host === "users" ? usersState(scene) : rolesOf(scene.hosts[host]);
+  return [...cordonState(host, scene), ...diagnosis, ...(truth ? details : [])];
 }
 
-function processState({ found, truth }: DescriptionInput): string[] {
+function processState(id: string, { scene, found, truth }: DescriptionInput): string[] {
   if (!found) return [];
   const { really, reasons } = found.why;
-  if (truth) return firstText([...(found.activity?.state ?? []), ...really, ...reasons]);
+  if (truth) {
+    const causes = [...(found.activity?.state ?? []), ...really, ...reasons];
+    if (baseName(id) !== "etcd") return firstText(causes);
+    const role = causes[0]?.key === "leads" ? [] : etcdRoleOf(scene.hosts[firstPart(id)]);
+    return [...firstText(causes), ...role, ...quorumState(scene)];
+  }
   const role = firstText(reasons.filter(({ key }) => key === "leads" || key === "stands-by"));
   return role.length > 0 ? role : [aboutMessages().actualHidden];
 }
@@ -108,7 +144,7 @@ function stateOf({ kind, id }: Entity, input: DescriptionInput): string[] {
   if (kind === "pod" && pods[id]) return podState(pods[id], input);
   if (kind === "workload" && workloads[id]) return workloadState(workloads[id], input);
   if (kind === "host") return hostState(id, input);
-  if (kind === "process") return processState(input);
+  if (kind === "process") return processState(id, input);
   return firstText([...(input.found?.why.reasons ?? []), ...(input.found?.says ?? [])]);
 }
 

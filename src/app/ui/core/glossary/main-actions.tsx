@@ -26,6 +26,8 @@ export function MainActions({
   );
   return mainActions(context).map((action) => {
     const words = plain ? action.plain?.(context) : undefined;
+    const shown = words ?? (action.main ?? action.label)(context);
+    const label = words ?? action.label(context);
     return (
       <Button
         key={action.buttonKey ?? action.id}
@@ -34,11 +36,11 @@ export function MainActions({
         data-main={action.id}
         // Not `disabled`, which would drop the keyboard's focus.
         aria-disabled={!isEnabled(action, context)}
-        aria-label={words ?? action.label(context)}
+        aria-label={label.toLowerCase().includes(shown.toLowerCase()) ? label : `${shown}: ${label}`}
         title={action.disabledReason?.(context) ?? (action.kubectl?.(context) || action.label(context))}
         onClick={ignoreDoubleClick(() => perform(action, contextOf(entity)))}
       >
-        {words ?? (action.main ?? action.label)(context)}
+        {shown}
       </Button>
     );
   });

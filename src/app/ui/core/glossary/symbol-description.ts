@@ -3,6 +3,7 @@ import { aboutMessages } from "../../../i18n/about";
 import type { Glossary } from "../../../i18n/en/glossary";
 import { text } from "../../../i18n/text";
 import type { SymbolType } from "../../../../shared/contracts/stage-symbols";
+import { majorityOf } from "../../../../shared/kubernetes/quorum";
 import { afterFirst, baseName, firstPart } from "../../../../shared/text/path";
 import type { ClusterConfig, HostView, Inspection, LinkView, Scene } from "../../../worker/protocol/protocol";
 
@@ -58,6 +59,12 @@ function rulesState({ found }: DescriptionInput): string[] {
   return [words.rules(services.length), isUpdated ? words.rulesUpdated : words.rulesStale];
 }
 
+/** How many of etcd's members are up, and how many it needs. */
+export function quorumState({ health: { etcdUp, etcdTotal } }: Scene): string[] {
+  const { members, needed } = aboutMessages();
+  return etcdTotal > 0 ? [members(etcdUp, etcdTotal), needed(majorityOf(etcdTotal))] : [];
+}
+
 type Describe = (name: string, input: DescriptionInput) => Pick<Description, "title" | "state">;
 
 const hostsOf = ({ hosts }: Scene, kind: HostView["kind"]): HostView[] =>
@@ -75,7 +82,10 @@ const SYMBOLS: Readonly<Record<SymbolType, Describe>> = {
     state:
       row === "masters" && scene.controlPlane === "managed"
         ? [aboutMessages().managed]
-        : machinesState(hostsOf(scene, row === "masters" ? "master" : "worker"), truth),
+        : [
+            ...machinesState(hostsOf(scene, row === "masters" ? "master" : "worker"), truth),
+            ...(row === "masters" && truth ? quorumState(scene) : []),
+          ],
   }),
   zone: (name, { scene, config, truth }) => {
     const configured = new Map(config.machines?.map((machine) => [machine.name, machine.zone ?? ""]));
@@ -97,9 +107,9 @@ const SYMBOLS: Readonly<Record<SymbolType, Describe>> = {
     title: aboutMessages().titles.network(host),
     state: truth ? networkState(scene, host) : [aboutMessages().actualHidden],
   }),
-  rail: (_, { scene: { health }, truth }) => ({
+  rail: (_, { scene, truth }) => ({
     title: aboutMessages().titles.rail,
-    state: [truth ? aboutMessages().members(health.etcdUp, health.etcdTotal) : aboutMessages().actualHidden],
+    state: truth ? quorumState(scene) : [aboutMessages().actualHidden],
   }),
   endpoint: (id, { scene }) => {
     const { titles, routesTo, endpoints } = aboutMessages();
