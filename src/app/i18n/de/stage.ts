@@ -4,13 +4,6 @@ import { majorityOf } from "../../../shared/kubernetes/quorum";
 import { plural } from "./plural";
 import { decimalText } from "../units";
 
-const ROLES: Readonly<Record<string, string>> = {
-  follower: "Follower",
-  candidate: "Kandidat",
-  "pre-candidate": "Vorkandidat",
-  learner: "Learner",
-};
-
 export const stage: Pick<Translations["text"], "volume" | "stage" | "placement" | "masters"> = {
   volume: {
     title: "Volumes",
@@ -48,7 +41,6 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "placement" 
       "kube-proxy": "kube-proxy",
       containerd: "containerd",
     },
-    nodeParts: (host) => `kubelet, kube-proxy und containerd von ${host}`,
     rules: "Regeln",
     rulesOf: (host) => `Netzwerkregeln von ${host}`,
     cloudController: "Cloud-Controller",
@@ -56,12 +48,8 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "placement" 
     noAddress: "ohne Adresse",
     nodePort: (port) => `Node-Port ${port}`,
     diskFull: "Disk voll",
-    provider: "Anbieter",
     leading: "führt",
-    leader: (term) => `Leader · Term ${term}`,
-    member: (role, term) => `${ROLES[role] ?? role} · Term ${term}`,
     standby: "Standby",
-    commit: (commit, appended) => `Commit ${commit} · Log ${appended}`,
     starting: "startet…",
     stopping: "stoppt…",
     waits: "wartet",
@@ -83,7 +71,10 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "placement" 
     allStopped: "alle gestoppt",
     belief: { now: "Kubernetes meldet", still: "Kubernetes meldet noch", brief: "laut API" },
     notReadyIn: (seconds) => `NotReady in ${seconds} s`,
-    seconds: (seconds) => `${seconds} s`,
+    briefTimers: {
+      notReadyIn: (seconds) => `NotReady ${seconds}s`,
+      eviction: (seconds) => `Räumung ${seconds}s`,
+    },
     waitingWrite: { pending: "wartet", scale: (replicas) => `auf ${replicas} skalieren` },
     eviction: (seconds) => (seconds > 0 ? `Räumung in ${seconds} s` : "Räumung jetzt"),
     frozen: "eingefroren",
@@ -103,6 +94,7 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "placement" 
     servedBy: (version, count) => `Von ${version}: ${count}.`,
     noTraffic: "still",
     rate: (perSecond) => `${perSecond} Anfr./s`,
+    briefRate: (perSecond) => `${perSecond}/s`,
     waiting: "noch ohne Node",
     withoutMachine: "ohne Maschine",
     workersRange: (from, to) => `Worker ${from}–${to}`,
@@ -154,6 +146,12 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "placement" 
       members: (have) => (have === 1 ? "Mitgliedern antwortet." : "Mitgliedern antworten."),
     },
     needed: (need) => `Nötig: ${need}, mehr als die Hälfte.`,
+    brief: {
+      needed: (need, all) => `${need} von ${all} nötig`,
+      up: (have, all) => `${have} von ${all} aktiv`,
+      votes: (have, all) => `${have} von ${all} Stimmen`,
+      needs: (need) => `${need} nötig`,
+    },
     results: {
       pending: "wartet",
       accepted: "bestätigt",

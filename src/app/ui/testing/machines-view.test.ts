@@ -10,7 +10,7 @@ import { PageTerminal } from "../../../testing/harness/page-terminal";
 import { captionToString } from "../../i18n/captions";
 import { scaleRequest } from "../core/actions/requests";
 import { failureOf } from "../views/application/labels";
-import { outageOf } from "../views/machines/cards/failure";
+import { outageOf } from "../views/shared/kit/machine-state";
 import { needsMastersView } from "../views/machines/etcd/masters-query";
 import { mastersStateOf } from "../views/machines/etcd/masters-state";
 import { milestonesOf, narratedMilestone, tallyOf } from "../views/workload-cards/milestones";

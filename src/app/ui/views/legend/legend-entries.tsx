@@ -31,7 +31,7 @@ const revision = (which: PodRevision): ReactNode => (
 );
 
 const line = (meaning: LineMeaning, state?: LineState): ReactNode => (
-  <svg className="overflow-visible text-[16px]" width="40" height="12" aria-hidden>
+  <svg className="overflow-visible text-lg" width="40" height="12" aria-hidden>
     <Arrow
       points={[
         [0, 6],
@@ -115,7 +115,7 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
   ],
   [
     signs.etcdValue,
-    <code key="value" className="etcd-value text-[11px]!">
+    <code key="value" className="etcd-value text-xs!">
       3
     </code>,
   ],

@@ -20,14 +20,14 @@ export function Legend(): ReactNode {
   return (
     <section
       ref={box}
-      className="overflow-auto border-line p-4 not-last:border-b text-[12.5px]"
+      className="overflow-auto border-line p-4 not-last:border-b text-sm"
       data-legend
       style={{ zoom }}
       aria-labelledby="legend-title"
       tabIndex={-1}
     >
       <div className="mb-2 flex items-center justify-between">
-        <h2 id="legend-title" className="text-[13.5px] font-semibold">
+        <h2 id="legend-title" className="text-sm font-semibold">
           {words.title}
         </h2>
         <CloseButton small label={words.close} onClick={() => closeLayer("legend")} />

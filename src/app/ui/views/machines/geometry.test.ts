@@ -25,7 +25,7 @@ const VARIANTS = [
 const maps = fc.record({
   w: fc.integer({ min: 560, max: 1700 }),
   h: fc.integer({ min: 320, max: 1000 }),
-  figures: fc.boolean(),
+  isNear: fc.boolean(),
   masters: fc.constantFrom(1, 1, 2, 3, 3, 3, 4, 5, 7),
   workers: fc.constantFrom(0, 1, 2, 3, 3, 4, 5, 8, 14, 30),
   variant: fc.constantFrom(...VARIANTS),

@@ -89,6 +89,7 @@ function Graph({ around }: { readonly around: RefObject<HTMLElement | null> }): 
         nodeTypes={NODE_TYPES}
         edgeTypes={EDGE_TYPES}
         panOnDrag={!cutting}
+        attributionPosition="top-right"
         minZoom={0.05}
         maxZoom={4}
         onPaneClick={clearSelection}

@@ -19,7 +19,7 @@ import { maxUsedSlots, useSlots } from "./pods/use-slots";
 import { isShared, useHidesMasters } from "../../core/settings/map-details";
 import { perNode } from "./volumes/volume-places";
 
-export function useLayout({ w, h, zoom, figures, hasStatus }: StageArea): StageLayout {
+export function useLayout({ w, h, zoom, isNear, hasStatus }: StageArea): StageLayout {
   const masters = useCluster((state) => listsOf(state).masters);
   const workers = useCluster((state) => listsOf(state).workers);
   const cloud = useCluster((state) => sceneOf(state)?.cloud.present ?? DEFAULT_CONFIG.cloud);
@@ -45,7 +45,7 @@ export function useLayout({ w, h, zoom, figures, hasStatus }: StageArea): StageL
       area: { w, h },
       hasStatus,
       zoom,
-      figures,
+      isNear,
       masters,
       zones,
       cloud,
@@ -59,7 +59,7 @@ export function useLayout({ w, h, zoom, figures, hasStatus }: StageArea): StageL
     w,
     h,
     zoom,
-    figures,
+    isNear,
     hasStatus,
     masters,
     workers,

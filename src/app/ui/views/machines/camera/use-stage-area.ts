@@ -12,25 +12,25 @@ export interface StageArea {
   readonly isMeasured: boolean;
   /** Drawing scale; at 1, a machine's name is 20 px high. */
   readonly zoom: number;
-  /** Shows statistics: true on a large screen outside projector mode. */
-  readonly figures: boolean;
+  /** A single user is at a large screen. */
+  readonly isNear: boolean;
   /** The status is drawn in the map's last row. A slide has it in its frame. */
   readonly hasStatus: boolean;
 }
 
 /** The heights, in the layout's units, for the map with spare room, and without. */
-const MAP_HEIGHT = { default: 574, dense: 523 };
+const MAP_HEIGHT = { default: 580, dense: 540 };
 const MAP_WIDTH = 960;
 const MIN_ZOOM = 0.8;
 /** In a narrower map, the users and their Service fill the last row. */
 const MIN_STATUS_WIDTH = 700;
-/** The minimum area for metrics. */
-const FIGURES_AREA = { w: 1400, h: 660 };
+/** The minimum area of a large screen. */
+const LARGE_AREA = { w: 1400, h: 660 };
 
 /** A low window gets smaller gaps before it gets smaller text. */
 function desktopZoom(w: number, h: number, windowWidth: number): number {
   const byHeight = Math.max(h / MAP_HEIGHT.default, Math.min(1, h / MAP_HEIGHT.dense));
-  return Math.min(Math.max(1.1, windowWidth / 1480), Math.max(MIN_ZOOM, Math.min(w / MAP_WIDTH, byHeight)));
+  return Math.min(Math.max(1.1, windowWidth / 1400), Math.max(MIN_ZOOM, Math.min(w / MAP_WIDTH, byHeight)));
 }
 
 export function useStageArea(): StageArea {
@@ -39,8 +39,8 @@ export function useStageArea(): StageArea {
   const h = useStore((state) => state.height || height);
   const isMeasured = useStore((state) => state.width > 0);
   const present = useUi((state) => state.present);
-  const hasStatus = !useIsOnSlide() && present && w >= MIN_STATUS_WIDTH;
+  const hasStatus = !useIsOnSlide() && w >= MIN_STATUS_WIDTH;
   const zoom = present ? Math.max(1, Math.min(height / 720, w / MAP_WIDTH)) : desktopZoom(w, h, width);
-  const figures = !present && w >= FIGURES_AREA.w && h >= FIGURES_AREA.h;
-  return { w, h, isMeasured, zoom, figures, hasStatus };
+  const isNear = !present && w >= LARGE_AREA.w && h >= LARGE_AREA.h;
+  return { w, h, isMeasured, zoom, isNear, hasStatus };
 }

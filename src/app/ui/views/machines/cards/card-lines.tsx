@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { apiLink, runtimeLink, uplink, uplinkNames } from "../layout/card-lines";
 import type { CardPlan } from "../layout/card-plans";
 import { Arrow } from "../../shared/kit/arrow";
+import { BEND_RADIUS } from "../wires/wire-paths";
 import type { Point } from "../../shared/kit/geometry";
 
 interface CardLinesProps {
@@ -22,6 +23,7 @@ export function CardLines({ plan, running, leadsCloud }: CardLinesProps): ReactN
       <Arrow
         key={ends.join()}
         points={points}
+        radius={BEND_RADIUS / 16}
         meaning={ends.every((end) => running.includes(end)) ? "idle" : "former"}
       />
     );

@@ -1,30 +1,28 @@
-import { useState } from "react";
 import type { ReactNode } from "react";
 import type { HostView, ProcessView } from "../../../../worker/protocol/protocol";
-import { text } from "../../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
-import { useNavigation } from "../../../core/navigation/navigation";
 import { useBoard } from "../../../core/session/board";
 import { useSelected, useSelectedOf, useTruth } from "../../shared/use-scene";
-import { styleOf, type Rect } from "../../shared/kit/geometry";
-import { isRunning } from "../../shared/kit/host-card";
+import { styleOf, type Size } from "../../shared/kit/geometry";
+import { isRunning } from "../../shared/kit/machine-state";
+import { useVisiblePods } from "../../shared/pod-visibility";
+import { textScaleOf, type CardPlan } from "../layout/card-plans";
 import { isStopped } from "./process-attributes";
 import { ProcessBox } from "./process-box";
 
-interface FoldedPartsProps {
-  readonly host: HostView;
-  readonly parts: readonly ProcessView[];
-  /** A free area on the card. Without one, the components open outside it. */
-  readonly area?: Rect | undefined;
-}
+/** The minimum size for a master's collapsed components in one row on its card. */
+const ROW: Size = { w: 226, h: 19 };
 
-/** Components that the plan does not place. They expand on click, or when narrated, outlined, selected or stopped. */
-export function FoldedParts({ host, parts, area }: FoldedPartsProps): ReactNode {
-  // Collapse when the selection or the session changes.
-  const now = `${useCluster((state) => state.session)} ${useNavigation((state) => state.selected?.id ?? "")}`;
-  const [expandedAt, setExpandedAt] = useState("");
-  if (expandedAt !== "" && expandedAt !== now) setExpandedAt("");
-  const isExpanded = expandedAt === now;
+/** Components that the plan does not place. They show when narrated, outlined, selected or stopped, or with their machine. */
+export function FoldedParts({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {
+  const parts = host.processes.filter(({ name }) => !plan.parts.has(name));
+  const { pods, runtime, form } = plan;
+  const isOnCard =
+    useVisiblePods(host.id).length === 0 &&
+    host.kind === "master" &&
+    !runtime &&
+    pods.w >= textScaleOf(form) * ROW.w &&
+    pods.h >= ROW.h;
   const selected = useSelectedOf("process");
   const truth = useTruth();
   const isNarrated = useCluster(
@@ -43,37 +41,21 @@ export function FoldedParts({ host, parts, area }: FoldedPartsProps): ReactNode 
     !(part.stopped && hasWorkers && (isEmpty || part.name === "kube-proxy"));
   const isHostSelected = useSelected("host", host.id);
   const isOpen =
-    (isHostSelected && host.kind === "master" && (host.powered || !truth)) ||
-    (isHostSelected && host.kind === "worker" && truth && parts.some((part) => part.stopped)) ||
-    isExpanded ||
+    (isHostSelected && (host.powered || !truth)) ||
     isNarrated ||
     isPointed ||
     parts.some((part) => part.id === selected || (truth && isRunning(host) && needsAttention(part)));
-  const label = text.stage.nodeParts(host.id);
+  if (parts.length === 0) return null;
   return (
-    <>
-      {host.kind === "master" && (
-        <button
-          type="button"
-          className="fold"
-          aria-expanded={isOpen}
-          aria-label={label}
-          title={label}
-          onClick={(event) => {
-            event.stopPropagation();
-            setExpandedAt(isExpanded ? "" : now);
-          }}
-        >
-          {parts.map(({ id }) => (
-            <i key={id} />
-          ))}
-        </button>
-      )}
-      <div className="folded" hidden={!isOpen} data-on-card={area && ""} style={area && styleOf(area)}>
-        {parts.map((process) => (
-          <ProcessBox key={process.id} process={process} rect={undefined} form="small" />
-        ))}
-      </div>
-    </>
+    <div
+      className="folded"
+      hidden={!isOpen}
+      data-on-card={isOnCard || undefined}
+      style={isOnCard ? styleOf(pods) : undefined}
+    >
+      {parts.map((process) => (
+        <ProcessBox key={process.id} process={process} rect={undefined} form="small" />
+      ))}
+    </div>
   );
 }

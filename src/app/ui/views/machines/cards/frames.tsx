@@ -1,41 +1,45 @@
-/** The named surfaces behind the machines: the control plane, the workers, and their zones. */
+/** The titles and areas of the rows: the control plane, the workers, and their zones. */
 import { Plus } from "lucide-react";
 import type { CSSProperties, ReactNode } from "react";
 import { addWorkerAction } from "../../../core/actions/host-actions";
 import { addMasterAction } from "../../../core/actions/master-actions";
 import { contextOf, perform } from "../../../core/actions/registry";
-import { ComponentIcon } from "../../../core/components/component-icon";
 import { text } from "../../../../i18n/text";
 import { useCluster } from "../../../core/scene/cluster-store";
 import { symbolMark } from "../../../core/navigation/entity-mark";
+import { etcdLane } from "../layout/lanes";
 import { Quorum } from "../etcd/quorum";
 import { styleOf, bottom, right, overlap, type Rect } from "../../shared/kit/geometry";
+import { textScaleOf } from "../layout/card-plans";
 import type { StageLayout } from "../layout/layout";
 import type { StagePlaces } from "../layout/pod-places";
-import { processDisplayName } from "./process-attributes";
 import { OMIT_FROM_PICTURES } from "../../../core/components/picture-role";
-import { isManaged, isShared } from "../../../core/settings/map-details";
+import { isManaged, isShared, useHidesMasters } from "../../../core/settings/map-details";
 import { ProviderNote, ProviderToggle } from "./provider-card";
 import { ZoneLabel } from "../../shared/kit/zone-label";
 
 type Row = "masters" | "workers";
 
-/** A lower strip above the cards has no title. */
-const MIN_TITLE_HEIGHT = 20;
+/** The width of the meter of three members at rest, with some wire on each side, for the smallest text. */
+const MIN_METER_WIDTH = 240;
 
+/** The + for workers is always there, and says why if it cannot add one. */
 function AddMachine({ row }: { readonly row: Row }): ReactNode {
   const action = row === "masters" ? addMasterAction : addWorkerAction;
-  const isAvailable = useCluster(() => action.disabledReason?.(contextOf()) === undefined);
+  const reason = useCluster(() => action.disabledReason?.(contextOf()));
   const label = action.label(contextOf());
   return (
-    isAvailable && (
+    (reason === undefined || row === "workers") && (
       <button
         type="button"
         className="add-machine nopan"
         data-control={action.id}
         {...OMIT_FROM_PICTURES}
         aria-label={label}
-        title={label}
+        aria-disabled={reason !== undefined}
+        title={reason ?? label}
+        // A click takes no focus, so that Space still toggles playback.
+        onMouseDown={(event) => event.preventDefault()}
         onClick={() => perform(action)}
       >
         <Plus size={16} aria-hidden />
@@ -44,40 +48,45 @@ function AddMachine({ row }: { readonly row: Row }): ReactNode {
   );
 }
 
+/** The meter stands on etcd's wire: between the first two members if they are far enough apart, or else in its middle. */
+function QuorumPlace({ layout }: { readonly layout: StageLayout }): ReactNode {
+  const { masters, frames, busY, detail } = layout;
+  const [first = "", second = ""] = masters;
+  const endsOf = (to: string): number[] => etcdLane(layout, first, to).map(([x]) => x);
+  const [start, , next = 0] = endsOf(second);
+  const isWide = start !== undefined && next - start >= MIN_METER_WIDTH * textScaleOf(detail);
+  const end = isWide ? next : (endsOf(masters.at(-1) ?? "")[2] ?? 0);
+  const place =
+    start === undefined
+      ? { right: 12, translate: "0 -50%" }
+      : { left: (start + end) / 2 - frames.masters.x, translate: "-50% -50%" };
+  return (
+    <div className="quorum-place" style={{ ...place, top: busY.etcd - frames.masters.y }}>
+      <Quorum />
+    </div>
+  );
+}
+
 function Frame({ layout, row }: { readonly layout: StageLayout; readonly row: Row }): ReactNode {
-  const frame = layout.frames[row];
-  const plan = layout.plans.get(layout[row][0] ?? "");
-  const legend = plan?.form === "signs" ? [...plan.parts.keys()] : [];
-  const height = layout.rows[row].y - frame.y;
-  const title = useCluster(isShared) && legend.length === 0 ? text.stage.shared : text.stage.controlPlane;
-  const managed = useCluster(isManaged);
+  const title = useCluster(isShared) ? text.stage.shared : text.stage.controlPlane;
+  const isManagedRow = useCluster(isManaged) && row === "masters";
+  const isHidden = useHidesMasters();
   return (
     <div
       className="frame"
       data-frame={row}
-      data-managed={(managed && row === "masters") || undefined}
-      style={styleOf(frame)}
+      data-managed={(isManagedRow && isHidden) || undefined}
+      style={styleOf(layout.frames[row])}
     >
-      {height >= MIN_TITLE_HEIGHT && (
-        <div className="frame-title" style={{ height }}>
-          <button type="button" data-entity={symbolMark("frame", row)}>
-            <b>{row === "masters" ? title : text.stage.workers}</b>
-          </button>
-          {row === "masters" && (
-            <>
-              <ProviderToggle />
-              <ProviderNote />
-              <Quorum />
-            </>
-          )}
-          {legend.map((part) => (
-            <span key={part} className="legend-part">
-              <ComponentIcon name={part} /> {processDisplayName(part)}
-            </span>
-          ))}
-        </div>
-      )}
-      <AddMachine row={row} />
+      <div className="frame-title">
+        <button type="button" data-entity={symbolMark("frame", row)}>
+          <b>{row === "masters" ? title : text.stage.workers}</b>
+        </button>
+        {isManagedRow && isHidden && <ProviderNote />}
+        {isManagedRow && <ProviderToggle />}
+        <AddMachine row={row} />
+      </div>
+      {row === "masters" && <QuorumPlace layout={layout} />}
     </div>
   );
 }

@@ -18,7 +18,7 @@ function canEvict(state: ClusterState): boolean {
   return scene?.health.writes === "ok" && listsOf(state).masters.some(isLed);
 }
 
-/** @param isBrief there is room only for the seconds */
+/** @param isBrief there is room only for the event and the seconds */
 export function HostTimer({
   host,
   isBrief,
@@ -38,10 +38,10 @@ export function HostTimer({
     return truth || (node && isHeartbeatOverdue(node, sceneOf(state)?.time ?? 0)) ? grace : undefined;
   });
   if (!timer) return null;
-  const words = text.stage[timer === grace ? "notReadyIn" : "eviction"];
+  const words = (isBrief ? text.stage.briefTimers : text.stage)[timer === grace ? "notReadyIn" : "eviction"];
   return (
-    <span className="host-timer" data-countdown={timer === grace ? "not-ready" : "eviction"}>
-      <TimerRing start={timer.start} end={timer.end} words={isBrief ? text.stage.seconds : words} />
+    <span className="host-timer" data-brief={isBrief || undefined} data-countdown={timer === grace ? "not-ready" : "eviction"}>
+      <TimerRing start={timer.start} end={timer.end} words={words} />
     </span>
   );
 }

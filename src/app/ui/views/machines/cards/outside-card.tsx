@@ -4,7 +4,6 @@ import { memo } from "react";
 import type { ReactNode } from "react";
 import { failuresAmong, SHOWN_RESPONSES } from "../../../../../shared/contracts/traffic";
 import { text } from "../../../../i18n/text";
-import { detailText } from "../../../../i18n/views";
 import { ComponentIcon } from "../../../core/components/component-icon";
 import { useBuildProgress } from "../../../core/scene/build-progress";
 import { sceneOf, useCluster, listsOf } from "../../../core/scene/cluster-store";
@@ -34,10 +33,7 @@ function CloudSummary(): ReactNode {
           <b className="text-bad">{text.stage.cloudDown}</b>
         </>
       ) : (
-        <>
-          {text.stage.cloud}
-          <span>{text.stage.provider}</span>
-        </>
+        text.stage.cloud
       )}
       <small>{text.stage.machines(cloud?.machines ?? 0)}</small>
       <small>{text.stage.loadBalancers(cloud?.loadBalancers ?? 0)}</small>
@@ -71,6 +67,8 @@ export function UsersSummary({ isOnMap = false }: { readonly isOnMap?: boolean |
     : text.stage.served(Math.floor((100 * (results.length - failed)) / results.length));
   // Requests to a machine that has just lost power have not timed out yet.
   const result = arePodsOff && failed === 0 ? text.pod.unresponsive : count;
+  // While all is well, the rate takes the place of the count.
+  const isQuiet = isOnMap && isKnown && !isFailing;
   return (
     <>
       {text.stage.users}
@@ -79,15 +77,20 @@ export function UsersSummary({ isOnMap = false }: { readonly isOnMap?: boolean |
       )}
       <b
         className={isFailing ? "text-bad" : ""}
+        hidden={isQuiet}
         data-served={isKnown ? !isFailing : undefined}
         data-failed={isKnown ? failed : undefined}
         title={traffic?.lastError ?? ""}
       >
         {isKnown ? result : idle}
       </b>
-      <small className="truncate" title={traffic?.site}>
-        {traffic?.site || text.stage.rate(traffic?.requestsPerSecond ?? 0)}
-      </small>
+      {isQuiet ? (
+        <span className="users-rate">{text.stage.briefRate(traffic?.requestsPerSecond ?? 0)}</span>
+      ) : (
+        <small className="truncate" title={traffic?.site}>
+          {traffic?.site || text.stage.rate(traffic?.requestsPerSecond ?? 0)}
+        </small>
+      )}
     </>
   );
 }
@@ -131,7 +134,6 @@ export const LoadBalancerCard = memo(function LoadBalancerCard(): ReactNode {
     const scene = sceneOf(state);
     return truth && scene !== null && isEndpointOff(scene);
   });
-  const proxy = host?.processes.find(({ name }) => name === "haproxy");
   return (
     <button
       type="button"
@@ -141,7 +143,6 @@ export const LoadBalancerCard = memo(function LoadBalancerCard(): ReactNode {
       data-entity={entityMark("host", "load-balancer")}
     >
       {isEndpoint ? text.stage.apiEndpoint : text.stage.loadBalancer}
-      <small>{proxy && !isEndpoint && detailText(proxy)}</small>
       {isOff && <span className="sr-only">{text.stage.noPower}</span>}
     </button>
   );

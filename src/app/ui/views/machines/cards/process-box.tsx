@@ -1,13 +1,13 @@
-/** A process on a machine card: its name, its state and, on large screens, its statistics. */
+/** A process on a machine card: its name and its state. */
 import { memo, use } from "react";
 import type { ReactNode } from "react";
-import type { EtcdView, HostView, ProcessView } from "../../../../worker/protocol/protocol";
+import type { HostView, ProcessView } from "../../../../worker/protocol/protocol";
 import { ComponentIcon } from "../../../core/components/component-icon";
 import { Crown } from "../../../core/components/glyphs";
 import { text } from "../../../../i18n/text";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
-import { CLOUD_NAME_WIDTH, NODE_PARTS, textSizeOf, type CardPlan } from "../layout/card-plans";
-import { styleOf, type Rect } from "../../shared/kit/geometry";
+import { textScaleOf, textSizeOf, type CardPlan } from "../layout/card-plans";
+import { styleOf, type Rect, type Size } from "../../shared/kit/geometry";
 import { EmptySlot, keepFocus } from "./empty-slot";
 import { MastersContext } from "../etcd/masters-context";
 import { MemberValue, MemberRole } from "../etcd/member";
@@ -21,36 +21,26 @@ import {
 } from "./process-attributes";
 import { useSelected, useTruth } from "../../shared/use-scene";
 
-/** Minimum widths for a component's icon, and for large text. A component that can lead also needs its crown. */
-const WIDTH = { master: { icon: 116, large: 158 }, node: { icon: 106, large: 136 } };
-const MAX_ONE_LINE_HEIGHT = 40;
-/** Minimum width for an etcd member's role as a word, and with its icon and its copy. */
-const MEMBER_WIDTH = { role: 130, icon: 270 };
-/** The widths of a member's name with its role, and of a letter of its value, in em. */
-const COPY = { offset: 9.2, letter: 0.53 };
+/** For the smallest text: the widths of an icon, of the longest usual name, and of the cloud controller's full name. */
+const WIDTH = { icon: 21, name: 86, cloudName: 114 };
+/** The minimum heights of an etcd member for two and for three lines, in em. */
+const MEMBER_HEIGHT = { twoLines: 2.5, threeLines: 3.5 };
+/** In one line: the minimum width for a member's role, and the widths of its name with a role, and of a letter, in em. */
+const MEMBER_LINE = { role: 130, offset: 8, letter: 0.52 };
 /** Minimum width for a state beside the name. In a narrower box, "starting" and "stopping" replace the name. */
 const STATE_WIDTH = 190;
 /** Minimum width for naming the component that this one waits for. */
 const PREREQUISITE_WIDTH = 280;
-
-function etcdStatusText({ role, term, commit, appended }: EtcdView): string {
-  const { leader, member, commit: committed } = text.stage;
-  return `${role === "leader" ? leader(term) : member(role, term)} · ${committed(commit, appended)}`;
-}
-
 /** The API server's name is upright in a narrower box, and has a third line in a higher one. */
 const HUB = { width: 40, threeLines: 62 };
-/** In a narrower box, the crown lies on the upper edge. */
-const CROWN_WIDTH = 98;
 
-type Fit = "large" | "small" | "bare" | "narrow" | "hub" | "upright";
+type Fit = "icon" | "name" | "bare" | "hub" | "upright" | "member";
 
-/** A box that flows in a row has no width, and is styled by that row. */
-function fitOf(name: string, width: number | undefined): Fit | undefined {
-  if (width === undefined) return undefined;
-  if (name === "kube-apiserver") return width < HUB.width ? "upright" : "hub";
-  const { icon, large } = WIDTH[NODE_PARTS.some((part) => part === name) ? "node" : "master"];
-  return width >= large ? "large" : width >= icon ? "small" : width >= CROWN_WIDTH ? "bare" : "narrow";
+function fitOf(name: string, form: CardPlan["form"], { w, h }: Size): Fit {
+  if (name === "etcd" && h >= MEMBER_HEIGHT.twoLines * textSizeOf(form)) return "member";
+  if (form === "signs") return "icon";
+  if (name === "kube-apiserver") return w < HUB.width ? "upright" : "hub";
+  return w / textScaleOf(form) >= WIDTH.name + WIDTH.icon ? "name" : "bare";
 }
 
 interface ProcessBoxProps {
@@ -58,9 +48,8 @@ interface ProcessBoxProps {
   /** Undefined when the box flows in a row. */
   readonly rect: Rect | undefined;
   readonly form: CardPlan["form"];
-  readonly etcd?: EtcdView | undefined;
   readonly learner?: HostView["learner"];
-  /** The box stands for all instances of the component, so it shows no leader and no metrics. */
+  /** The box stands for all instances of the component, so it shows no leader. */
   readonly isSummary?: boolean;
   /** The box keeps its hooks, but the notice of its machine takes its place. */
   readonly hidden?: boolean;
@@ -71,7 +60,6 @@ export const ProcessBox = memo(function ProcessBox({
   process,
   rect,
   form,
-  etcd,
   learner,
   isSummary,
   hidden,
@@ -80,28 +68,33 @@ export const ProcessBox = memo(function ProcessBox({
   const dead = useTruth() && isStopped(process);
   const selected = useSelected("process", process.id);
   const { w = 0, h = 0 } = rect ?? {};
-  const member = dead || process.stopping ? undefined : etcd;
-  const fit = form === "signs" ? undefined : fitOf(process.name, rect?.w);
-  const hasFigures = form === "figures" && h > MAX_ONE_LINE_HEIGHT;
-  const transition = (dead || process.alive) && !learner && !hasFigures ? transitionText(process) : "";
-  const isNarrow = rect !== undefined && (fit === "hub" ? h < HUB.threeLines : w < STATE_WIDTH);
+  const fit = rect && fitOf(process.name, form, rect);
+  const transition = (dead || process.alive) && !learner ? transitionText(process) : "";
+  const isNarrow = rect !== undefined && (fit === "hub" ? h < HUB.threeLines : fit !== "member" && w < STATE_WIDTH);
   // All components of a joining master are starting, and its card says so.
   const isJoining = useCluster((state) => sceneOf(state)?.hosts[process.host]?.operation === "add");
   const isEtcd = process.name === "etcd" && rect !== undefined;
   const state = use(MastersContext)?.members.find(({ host }) => isEtcd && host === process.host);
-  const hasRole = state && !isSummary && !transition && form !== "signs" && w >= MEMBER_WIDTH.role;
-  const leads = !hasRole && !isSummary && !dead && !transition && process.role === "leading";
+  const size = textSizeOf(form);
+  const fitsRole =
+    fit === "member" ? h >= MEMBER_HEIGHT.threeLines * size : fit !== "icon" && w >= MEMBER_LINE.role;
+  const hasRole = state && !isSummary && !transition && fitsRole;
+  // On the map, the name of a leading component is its sign, since the others are icons.
+  const hasCrown = (isEtcd || !rect) && !hasRole && !isSummary && !dead && !transition && process.role === "leading";
   const isSlot = dead && process.stopped === true;
-  const fitsLongName = !isSlot && process.name === "cloud-controller-manager" && w >= CLOUD_NAME_WIDTH;
-  const name = fitsLongName && !transition ? text.stage.cloudController : processDisplayName(process.name);
-  const figures = member ? etcdStatusText(member) : processStateText(process, dead);
+  const spare = w / textScaleOf(form) - WIDTH.cloudName;
+  const hasLongName = !isSlot && !transition && process.name === "cloud-controller-manager" && spare >= 0;
+  const name = hasLongName ? text.stage.cloudController : processDisplayName(process.name);
+  const letters = (w / size - (fit === "member" ? 0 : MEMBER_LINE.offset)) / MEMBER_LINE.letter;
+  // The icons of a master's clients go together, once the longest name would leave no room for its own.
+  const isCrowded = process.role === "leading" && !isEtcd && rect && spare >= 0 && spare < WIDTH.icon;
   const box = (
     <button
       ref={keepFocus}
       type="button"
       style={rect && !isSlot ? styleOf(rect) : undefined}
       hidden={hidden}
-      data-fit={fit}
+      data-fit={isCrowded && fit === "name" ? "bare" : fit}
       data-etcd-member={state?.host}
       data-etcd-role={state?.role}
       data-low={fit === "hub" && h < HUB.threeLines ? "" : undefined}
@@ -109,31 +102,26 @@ export const ProcessBox = memo(function ProcessBox({
       {...(isSummary && summaryAttributes(process, dead))}
     >
       <span className={transition && !rect ? "named flex-wrap" : "named"}>
-        {(!hasRole || w >= MEMBER_WIDTH.icon) && <ComponentIcon name={process.name} />}
-        {form !== "signs" && <span className="label">{(isNarrow && !isJoining && transition) || name}</span>}
-        {leads && (
-          <span className="lead" title="">
-            <Crown size={15} />
-          </span>
-        )}
+        <span className="part-name">
+          <ComponentIcon name={process.name} />
+          {fit !== "icon" && <span className="label">{(isNarrow && !isJoining && transition) || name}</span>}
+          {hasCrown && (
+            <span className="lead" title="">
+              <Crown size={15} />
+            </span>
+          )}
+        </span>
         {hasRole && <MemberRole member={state} learner={learner} />}
         {learner && !hasRole && <em>{learner.percent} %</em>}
-        {isEtcd && form !== "signs" && !isSlot && !transition && (
-          <MemberValue host={process.host} letters={(w / textSizeOf(form) - COPY.offset) / COPY.letter} />
+        {isEtcd && fit !== "icon" && !isSlot && !transition && !(learner && !hasRole) && (
+          <MemberValue host={process.host} letters={letters} />
         )}
         {!isSlot && children}
-        {transition && !isNarrow && <em className="not-italic">{transition}</em>}
-        {dead && !learner && process.waitsFor && !hasFigures && rect && !isNarrow && (
-          <em>{w < PREREQUISITE_WIDTH ? text.stage.waits : figures}</em>
+        {transition && !isNarrow && <em>{transition}</em>}
+        {dead && !learner && process.waitsFor && rect && !isNarrow && (
+          <em>{w < PREREQUISITE_WIDTH ? text.stage.waits : processStateText(process, dead)}</em>
         )}
       </span>
-      {hasFigures && !isSlot && (
-        <span className="figures">
-          {figures.split(/(?= · )/).map((part) => (
-            <span key={part}>{part}</span>
-          ))}
-        </span>
-      )}
     </button>
   );
   return isSlot && !hidden ? (

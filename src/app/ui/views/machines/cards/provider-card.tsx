@@ -9,7 +9,7 @@ import { isManaged, showProviderMachines, useHidesMasters } from "../../../core/
 import { select } from "../../../core/navigation/navigation";
 import { MASTER_PARTS, type CardPlan } from "../layout/card-plans";
 import { mastersOf, useInstance } from "../../loops/use-instance";
-import { useHost, useTruth } from "../../shared/use-scene";
+import { useTruth } from "../../shared/use-scene";
 import { useCloudLeader } from "../wires/use-control-wires";
 import { CardLines } from "./card-lines";
 import { isStopped } from "./process-attributes";
@@ -24,14 +24,12 @@ function ProviderPart({
   readonly plan: CardPlan | undefined;
 }): ReactNode {
   const process = useInstance(name);
-  const etcd = useHost(process?.host ?? "")?.etcd;
   return (
     process && (
       <ProcessBox
         process={process}
         rect={plan?.parts.get(name)}
         form="names"
-        etcd={plan && name === "etcd" ? etcd : undefined}
         isSummary
       />
     )

@@ -10,7 +10,10 @@ import { symbolMark } from "../../../core/navigation/entity-mark";
 import { entityMark } from "../../selection/entity";
 import { DEFAULT_PODS_PER_NODE } from "../pods/pod-forecast";
 import { useSelectedOf, useTruth } from "../../shared/use-scene";
-import { FaultSigns, nodeStatusText, PowerButton } from "../../shared/kit/host-card";
+import { PowerButton } from "../../shared/kit/machine";
+import { nodeStatusText } from "../../shared/kit/machine-state";
+import { FaultSigns } from "../../shared/kit/machine-status";
+import { Lock } from "../../../core/components/glyphs";
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import { useShowsSystemPods } from "../../../core/settings/system-pods";
 
@@ -29,7 +32,9 @@ const RackCell = memo(function RackCell({ host, pods, truth, selected }: RackCel
   const capacity = host.node?.maxPods || DEFAULT_PODS_PER_NODE;
   const off = truth && !host.powered;
   const faults = truth && !off ? host.faults : undefined;
-  const label = `${id}: ${nodeStatusText(host)}${off ? `, ${text.stage.noPower}` : ""}, ${text.stage.pods(pods)}`;
+  const isCordoned = host.node?.schedulable === false;
+  const states = [nodeStatusText(host), isCordoned && text.stage.cordoned, off && text.stage.noPower];
+  const label = `${id}: ${[...states.filter(Boolean), text.stage.pods(pods)].join(", ")}`;
   return (
     <button
       type="button"
@@ -44,6 +49,11 @@ const RackCell = memo(function RackCell({ host, pods, truth, selected }: RackCel
       aria-describedby={faults && `faults-${id}`}
     >
       {!off && <i style={{ height: `${Math.min(100, MIN_FILL + (pods / capacity) * 100)}%` }} />}
+      {isCordoned && !faults && (
+        <span>
+          <Lock size={12} />
+        </span>
+      )}
       {faults && (
         <span id={`faults-${id}`}>
           <FaultSigns faults={faults} />
@@ -119,12 +129,12 @@ export const RackCard = memo(function RackCard({ from, workers }: RackCardProps)
       aria-label={text.stage.workersRange(from + 1, to)}
       {...handlers}
     >
-      <div className="card-head">
-        <span className="name">{text.stage.workersRange(from + 1, to)}</span>
-        <span className="aside">{text.stage.readyOf(ready, hosts.length)}</span>
+      <div className="flex h-6.5 flex-wrap items-center justify-between overflow-hidden px-2 text-lg leading-6.5">
+        <span className="font-semibold">{text.stage.workersRange(from + 1, to)}</span>
+        <span className="text-mut">{text.stage.readyOf(ready, hosts.length)}</span>
       </div>
       {current && (
-        <div className="absolute top-0.5 right-1.5 flex items-center gap-1 bg-card pl-2 text-base in-[[inert]]:hidden">
+        <div className="absolute top-0.5 right-1.5 flex items-center gap-1 bg-card pl-2 text-lg in-[[inert]]:hidden">
           {current.id}
           <PowerButton host={current} />
         </div>

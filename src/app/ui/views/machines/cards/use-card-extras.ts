@@ -9,7 +9,7 @@ import { useRejectedNodes } from "../../shared/verdicts";
 import { EXTRAS, withExtras, type Extra } from "../layout/card-extras";
 import type { StageLayout } from "../layout/layout";
 import { useTruth } from "../../shared/use-scene";
-import { outageOf } from "./failure";
+import { outageOf } from "../../shared/kit/machine-state";
 import { isStopped } from "./process-attributes";
 import { isShared } from "../../../core/settings/map-details";
 

@@ -4,13 +4,14 @@ import { useShallow } from "zustand/react/shallow";
 import { text } from "../../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { Arrow, Arrows } from "../../shared/kit/arrow";
-import { bottom, centreX, centreY, line, right, type Point } from "../../shared/kit/geometry";
+import { centreY, line, right, type Point } from "../../shared/kit/geometry";
 import type { Transfer } from "../../shared/masters/model";
 import { podsOn } from "../../shared/use-scene";
 import { textSizeOf } from "../layout/card-plans";
-import { processRect } from "../layout/layout";
+import { etcdLane } from "../layout/lanes";
 import { cornersOf } from "../wires/causal-path";
 import { createRouter, type StageGeometry } from "../wires/routes";
+import { BEND_RADIUS } from "../wires/wire-paths";
 import { MastersContext } from "./masters-context";
 import type { BlockedRequest } from "./masters-state";
 
@@ -18,31 +19,26 @@ interface OnMap {
   readonly layout: StageGeometry;
 }
 
-/** The strip below the members is at least this high where a vote has its label. */
-const LABEL_STRIP_HEIGHT = 24;
+/** The distance of a vote from etcd's wire. Votes for a member in the middle arrive on their own sides. */
+const VOTE_OFFSET = 7;
 
-/** A vote runs in the strip below the members, and arrives on its sender's side of the candidate. */
+/** A vote runs along etcd's wire, and has its label above the sender's member. */
 function Vote({ layout, kind, from, to, state }: OnMap & Transfer): ReactNode {
-  const [sender, receiver, server] = [
-    processRect(layout, from, "etcd"),
-    processRect(layout, to, "etcd"),
-    processRect(layout, to, "kube-apiserver"),
-  ];
-  if (!sender || !receiver || !server || sender.x === receiver.x) return null;
-  const strip = Math.min(30, server.y - bottom(sender));
-  const y = bottom(sender) + 0.65 * strip;
-  const side = Math.sign(sender.x - receiver.x);
-  const start = centreX(sender) + (side * sender.w) / 8;
-  const hasLabel = kind === "vote" && strip >= LABEL_STRIP_HEIGHT;
+  const [start, , , end] = etcdLane(layout, from, to);
+  if (!start || !end || start[0] === end[0]) return null;
+  const size = textSizeOf(layout.detail);
+  const side = Math.sign(start[0] - end[0]) * VOTE_OFFSET;
+  const hasLabel = kind === "vote" && start[1] - layout.rows.masters.y >= 2 * size;
   return (
     <Arrow
-      points={line([start, bottom(sender)], y, centreX(receiver) + (side * receiver.w) / 8, bottom(receiver))}
+      points={line(start, layout.busY.etcd, end[0] + side, end[1])}
+      radius={BEND_RADIUS / size}
       meaning="request"
       state={state === "lost" ? "failed" : kind === "vote" ? "current" : "ahead"}
       data-etcd-message={kind}
       label={
         hasLabel
-          ? { at: [start + side * 6, y - 2], text: text.masters.vote, anchor: side > 0 ? "start" : "end" }
+          ? { at: [start[0] - VOTE_OFFSET, start[1] - 0.7 * size], text: text.masters.vote, anchor: "end" }
           : undefined
       }
     />

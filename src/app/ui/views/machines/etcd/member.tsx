@@ -17,10 +17,11 @@ interface RoleProps {
   readonly learner: HostView["learner"];
 }
 
-/** The card of a machine that is off says so itself, and a stopped member has its button. */
+/** The card of a machine that is off says so itself, a stopped member has its button, and following is normal. */
 export function MemberRole({ member: { role, problem, progress }, learner }: RoleProps): ReactNode {
   if (problem === "no-power" || problem === "stopped" || role === "down") return null;
   const state = problem ?? progress ?? role;
+  if (state === "follower") return null;
   return (
     <span className="etcd-role" data-member={state} data-problem={problem}>
       {role === "leader" && <Crown size={17} />}
@@ -73,8 +74,8 @@ export function MemberValue({ host, letters }: CopyProps): ReactNode {
         data-etcd-replicas={replicas ?? ""}
         title={`${workload}, replicas: ${replicas ?? NO_COPY}`}
       >
-        {letters < MIN_LETTERS ? "×" : "replicas: "}
-        {replicas ?? NO_COPY}
+        {letters >= MIN_LETTERS && "replicas: "}
+        <b>{replicas ?? NO_COPY}</b>
       </code>
     )
   );

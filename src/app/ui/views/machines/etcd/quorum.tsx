@@ -21,7 +21,7 @@ export function Quorum(): ReactNode {
   if (meter)
     return (
       <div className="contents" data-quorum data-lost={remaining !== undefined || undefined}>
-        <QuorumMeter {...meter} />
+        <QuorumMeter {...meter} isBrief />
       </div>
     );
   return (

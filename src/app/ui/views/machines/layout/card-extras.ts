@@ -18,10 +18,10 @@ export const EXTRAS = ["capacity", "chips", "rejection", "rules", "notice", "cov
 export type Extra = (typeof EXTRAS)[number];
 
 /** Gives a row above the pods to `extra`, where no wire crosses it. Undefined if the pods would lose their names. */
-function withRow(plan: CardPlan, extra: Extra, h: number): CardPlan | undefined {
+function withRow(plan: CardPlan, extra: Extra, h: number, minPods = PODS_HEIGHT.name): CardPlan | undefined {
   const { pods } = plan;
   const rest = { ...pods, y: pods.y + h + 2, h: pods.h - h - 2 };
-  return rest.h < PODS_HEIGHT.name ? undefined : { ...plan, pods: rest, [extra]: { ...pods, h } };
+  return rest.h < minPods ? undefined : { ...plan, pods: rest, [extra]: { ...pods, h } };
 }
 
 /** Bars with figures take their height from the components, so that no pod moves. */
@@ -52,7 +52,7 @@ function withCoveredParts({ countdown, rules, ...plan }: CardPlan): CardPlan {
 /** The minimum width for a notice beside running components. */
 const MIN_NOTICE_WIDTH = 130;
 
-/** A failed machine that still runs has its notice above its pods, or in the strip below a master's etcd. */
+/** A failed machine that still runs has its notice above its pods, or in a master's free area. */
 function withNotice(plan: CardPlan, height: number): CardPlan {
   const { pods, runtime } = plan;
   if (pods.w < MIN_NOTICE_WIDTH) return plan;
@@ -60,6 +60,12 @@ function withNotice(plan: CardPlan, height: number): CardPlan {
   if (pods.h < height) return plan;
   const square = { ...pods, x: right(pods) - pods.h, w: pods.h };
   return { ...plan, notice: { ...pods, w: pods.w - square.w }, pods: square };
+}
+
+/** A compact worker gives its notice up to three lines, above one row of pods. */
+function withCompactNotice(plan: CardPlan, lineHeight: number): CardPlan {
+  const lines = Math.min(3, Math.floor((plan.pods.h - PODS_HEIGHT.square - 2) / lineHeight));
+  return (lines > 0 && withRow(plan, "notice", lines * lineHeight, PODS_HEIGHT.square)) || plan;
 }
 
 /** Keeps only the given optional parts, and makes room for them. On a low card, they share or cover other rows. */
@@ -71,8 +77,11 @@ export function withExtras({ capacity, rules, ...bare }: CardPlan, extras: reado
     plan = { ...plan, rules, ...(countdown && { countdown }) };
   }
   if (capacity && extras.includes("capacity")) plan = withCapacity(plan, capacity);
-  if (plan.form !== "signs" && extras.includes("notice"))
-    plan = extras.includes("covered") ? withCoveredParts(plan) : withNotice(plan, noteHeight);
+  if (extras.includes("notice")) {
+    if (plan.form !== "signs")
+      plan = extras.includes("covered") ? withCoveredParts(plan) : withNotice(plan, noteHeight);
+    else if (!plan.ports) plan = withCompactNotice(plan, noteHeight - 2);
+  }
   const { countdown: chips } = plan;
   const shared = chips && extras.includes("chips") ? { ...plan, chips } : plan;
   const separate = (extras.includes("chips") && plan.runtime && withRow(plan, "chips", noteHeight)) || shared;

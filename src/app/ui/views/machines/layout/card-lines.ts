@@ -1,13 +1,13 @@
-/** The lines on a card, in its coordinates, which messages and arrows follow. Icons have none to each other. */
+/** The lines on a card, in its coordinates, which messages and arrows follow. */
 import { MIN_LINE_LENGTH, type CardPlan } from "./card-plans";
 import { bottom, centreX, centreY, line, right, type Point, type Rect } from "../../shared/kit/geometry";
 
 /** The minimum distance of a line's end from a corner of its box. */
 const CORNER = 8;
-/** The distance of the two lines in a worker's channel from its middle, as a share of its width. */
-const CHANNEL_SHARE = 1 / 6;
-/** The distances of the lines of kube-proxy and the kubelet from a column of both. */
-const COLUMN_LINES = { "kube-proxy": 8, kubelet: 17 };
+/** The distance of the line of kube-proxy and the kubelet from a column of both. */
+const COLUMN_LINE = 12;
+/** The distance of the line below a row of icons from the API server's lower edge. */
+const ICON_LINE = 9;
 /** The distance of the kubelet's line from the left edge of containerd's frame, above its label. */
 const RUNTIME_LINE = 60;
 
@@ -28,7 +28,12 @@ const across = (from: Rect, to: Rect): Point[] =>
 /** The line from a component to the API server on the same card. */
 export function apiLink({ parts, form }: CardPlan, name: string): Point[] | undefined {
   const [box, server] = [parts.get(name), parts.get("kube-apiserver")];
-  if (!box || !server || box === server || form === "signs" || name === "containerd") return undefined;
+  if (!box || !server || box === server || name === "containerd") return undefined;
+  if (form === "signs") {
+    // Only the strip, whose API server is as high as etcd, has room for lines.
+    if (parts.get("etcd")?.y !== server.y) return undefined;
+    if (name !== "etcd") return line([centreX(box), bottom(box)], bottom(server) - ICON_LINE, server.x);
+  }
   if (spansY(server, centreY(box))) return across(box, server);
   if (box.y < server.y) return line([centreX(server), bottom(box)], server.y);
   if (box.x < centreX(server)) return line([centreX(server), box.y], bottom(server));
@@ -59,10 +64,7 @@ export function uplink(plan: CardPlan, name: string): Point[] | undefined {
     return box.x < x && x < right(box) ? line([x, bottom(box)], h) : [[x, h]];
   }
   if (form === "signs") return undefined;
-  const isKubelet = name === "kubelet";
   const y = centreY(box);
-  if (!plan.corner)
-    return line([right(box), y], y, right(box) + COLUMN_LINES[isKubelet ? name : "kube-proxy"], 0).slice(1);
-  const edge = isKubelet ? right(box) : box.x;
-  return line([edge, y], y, Math.round(w / 2 + 2 * (edge - w / 2) * CHANNEL_SHARE), 0).slice(1);
+  const x = plan.corner ? w / 2 : right(box) + COLUMN_LINE;
+  return line([box.x < x ? right(box) : box.x, y], y, x, 0).slice(1);
 }

@@ -1,8 +1,8 @@
 /** The plan of a machine's card, and the plans of workers. All masters share one plan, as do all workers. */
 import { bottom, rect, right, type Rect, type Size } from "../../shared/kit/geometry";
 
-/** Level of detail: names with metrics, large text, spaced names, the same with smaller gaps, or smaller names. */
-export type Detail = "figures" | "large" | "names" | "dense" | "tight";
+/** Level of detail: large text, spaced names, the same with smaller gaps, or smaller names. */
+export type Detail = "large" | "names" | "dense" | "tight";
 
 export const MASTER_PARTS = [
   "etcd",
@@ -15,11 +15,11 @@ export const NODE_PARTS = ["kubelet", "kube-proxy", "containerd"] as const;
 export type PartName = (typeof MASTER_PARTS)[number] | (typeof NODE_PARTS)[number];
 
 export interface CardPlan extends Size {
-  /** `small`: smaller text. `signs`: icons only, with the legend on the frame. */
-  readonly form: "figures" | "large" | "names" | "small" | "signs";
-  /** The machine's name. Without a `corner`, also the power button, and the status if there is no `tray`. */
+  /** `small`: smaller text. `signs`: icons only. */
+  readonly form: "large" | "names" | "small" | "signs";
+  /** The machine's name and power button, and its status if there is no `corner` or `tray`. */
   readonly head: Rect;
-  /** The part of a worker's head to the right of its lines, for the status and the power button. */
+  /** The part of a worker's head to the right of its line, for the status. */
   readonly corner?: Rect;
   /** The place of the status on a card whose head is too narrow for it. */
   readonly tray?: Rect;
@@ -42,17 +42,17 @@ export interface CardPlan extends Size {
   readonly pods: Rect;
   /** The node's network rules, below kube-proxy. Absent on cards without user pods, and on the smallest. */
   readonly rules?: Rect;
-  /** The x coordinates at which the lines of the API server and the cloud controller leave a master. */
-  readonly ports?: Readonly<Record<"api" | "cloud", number>>;
+  /** The x coordinates at which the lines of the API server, the cloud controller and etcd leave a master. */
+  readonly ports?: Readonly<Record<"api" | "cloud" | "etcd", number>>;
 }
 
 /** Card padding, which messages run through. */
 export const PAD = 8;
 /** The minimum card width for large text. */
-export const WIDE = 250;
-/** The minimum width for the kubelet beside kube-proxy. Their lines then pass to the right of the worker's name. */
-export const TWO_COLUMN_WIDTH = 212;
-export const MIN_CARD_WIDTH = { master: 104, worker: 146, small: 96, provider: 470, large: 370 };
+export const WIDE = 260;
+/** The minimum width for the kubelet beside kube-proxy. Their line then passes to the right of the power button. */
+export const TWO_COLUMN_WIDTH = 232;
+export const MIN_CARD_WIDTH = { master: 116, worker: 146, small: 114, provider: 470, large: 385 };
 
 /** The size of the smallest text, in a layout with this detail or on a card with this form. */
 export const textSizeOf = (detail: Detail | CardPlan["form"]): number => (detail === "large" ? 20 : 16);
@@ -61,18 +61,16 @@ export const textScaleOf = (detail: Detail | CardPlan["form"]): number => textSi
 
 const LABEL_HEIGHT = 21;
 export const labelHeightOf = (form: CardPlan["form"]): number => textSizeOf(form) + 5;
-/** The minimum heights of one row of pods with names, with names and states, and of two rows with names. */
-export const PODS_HEIGHT = { name: 28, card: 47, twoRows: 61 };
+/** The minimum heights of one row of pods as squares, with names, with names and states, and of two rows with names. */
+export const PODS_HEIGHT = { square: 24, name: 28, card: 47, twoRows: 61 };
 /** The distance of the pods from containerd's frame. */
-const FRAME_PAD = { side: 4, below: 3 };
+const FRAME_PAD = { side: 6, below: 5 };
 export const MIN_RUNTIME_HEIGHT = LABEL_HEIGHT + PODS_HEIGHT.name + FRAME_PAD.below;
-/** The minimum width for the cloud controller's full name. */
-export const CLOUD_NAME_WIDTH = 160;
 /** The widths of the network rules with their name, and as an icon. */
 export const RULES_NAME_WIDTH = 76;
 const RULES_ICON_WIDTH = 24;
 /** The width of containerd's label with its icon, and without it in a frame that is narrower than `iconFrom`. */
-const RUNTIME_LABEL = { w: 108, bare: 90, iconFrom: 170 };
+const RUNTIME_LABEL = { w: 108, bare: 88, iconFrom: 170 };
 
 export type Parts = readonly (readonly [PartName, Rect])[];
 
@@ -116,18 +114,17 @@ export function nodePartsInRow(area: Rect, gap: number): Parts {
 export const CAPACITY_HEIGHT = 23;
 /** A worker's rows: the head's height, the top and height of its components, and the top of containerd's frame. */
 const WORKER_ROWS = {
-  figures: { head: 32, top: 40, parts: 38, runtime: 98 },
-  large: { head: 32, top: 35, parts: 28, runtime: 75 },
-  names: { head: 30, top: 38, parts: 32, runtime: 90 },
-  dense: { head: 26, top: 34, parts: 30, runtime: 84 },
-  low: { head: 24, top: 27, parts: 21, runtime: 50 },
+  large: { head: 33, top: 38, parts: 27, runtime: 77 },
+  names: { head: 32, top: 38, parts: 30, runtime: 84 },
+  dense: { head: 28, top: 33, parts: 26, runtime: 75 },
+  low: { head: 25, top: 28, parts: 21, runtime: 51 },
 };
-/** The gap between the kubelet and kube-proxy, in which their lines run. */
-const CHANNEL = { wide: 36, narrow: 24 };
+/** The gap between the kubelet and kube-proxy, in which their lines join: at least, at most, and per unit of a wide card. */
+const CHANNEL = { min: 24, max: 96, perWidth: 0.4 };
 /** In a column, the components take one more row, and leave a lane on their right for their lines. */
-const COLUMN = { row: 24, lane: 20, gap: 2 };
-/** The distance of the head's text from the middle of the channel. */
-const HEAD_CLEARANCE = { wide: 14, narrow: 11 };
+const COLUMN = { row: 24, lane: 16, gap: 2 };
+/** The distance of the head's text from the line that leaves the card. */
+const HEAD_CLEARANCE = 4;
 /** The minimum card width for the status in the head. */
 const STATUS_IN_HEAD_WIDTH = 250;
 const TRAY_HEIGHT = 20;
@@ -138,7 +135,8 @@ export const MIN_LINE_LENGTH = 12;
 /** The kubelet and kube-proxy between two heights. In a column, the kubelet is the one next to containerd. */
 export function workerParts(w: number, top: number, h: number): Parts {
   const area = rect(PAD, top, w - 2 * PAD, h);
-  if (w >= TWO_COLUMN_WIDTH) return nodePartsInRow(area, CHANNEL[w < WIDE ? "narrow" : "wide"]);
+  const channel = Math.min(CHANNEL.max, Math.max(CHANNEL.min, 2 * Math.round(((w - WIDE) * CHANNEL.perWidth) / 2)));
+  if (w >= TWO_COLUMN_WIDTH) return nodePartsInRow(area, channel);
   const proxy = { ...area, w: area.w - COLUMN.lane, h: (h - COLUMN.gap) / 2 };
   return [
     ["kubelet", { ...proxy, y: bottom(proxy) + COLUMN.gap }],
@@ -151,11 +149,11 @@ function namedWorkerPlan({ w, h }: Size, detail: Detail, isLow: boolean): CardPl
   const rows = WORKER_ROWS[isLow ? "low" : detail === "tight" ? "dense" : detail];
   const isColumn = w < TWO_COLUMN_WIDTH;
   const extra = isColumn ? COLUMN.row : 0;
-  const half = w / 2 - HEAD_CLEARANCE[w < WIDE ? "narrow" : "wide"];
-  const head = rect(0, isLow ? 0 : 1, isColumn ? w - PAD - COLUMN.lane + 2 : half, rows.head);
+  const half = w / 2 - HEAD_CLEARANCE;
+  const head = rect(0, 0, isColumn ? w - PAD - COLUMN.lane + HEAD_CLEARANCE : half, rows.head);
   const barsWidth = w - 2 * PAD - (isColumn ? COLUMN.lane : 0);
   const top = rows.runtime + extra;
-  const frame = rect(PAD, top, w - 2 * PAD, h - top - (isLow ? 3 : 5));
+  const frame = rect(PAD, top, w - 2 * PAD, h - top - (isLow ? 3 : 7));
   return withRuntime(
     {
       form,
@@ -183,29 +181,25 @@ export function workerPlan(size: Size, detail: Detail): CardPlan | undefined {
   return planWith(false, PODS_HEIGHT.twoRows) ?? planWith(true, PODS_HEIGHT.name);
 }
 
-/** A compact card has its icons beside the name from the width `beside`, or else below it from the height `below`. */
-const SMALL = { minHeight: 44, head: 23, top: 28, pad: 6, beside: 190, below: 70 };
-const ICONS = { w: 70, h: 20, rules: 16 };
+/** A compact card has its icons beside the name from the width `icons`. The gaps give way before its height does. */
+const SMALL = { minHeight: { names: 112, dense: 76, tight: 58 }, head: 27, top: 31, pad: 6, icons: 190 };
+const ICONS = { w: 64, h: 20 };
 
 /** Compact worker plan: name, thin capacity bars, component icons if they fit, and pods. */
-export function smallPlan({ w, h }: Size): CardPlan | undefined {
-  if (w < MIN_CARD_WIDTH.small || h < SMALL.minHeight) return undefined;
-  const isBeside = w >= SMALL.beside;
-  const hasSigns = isBeside || h >= SMALL.below;
-  const [x, y] = isBeside ? [w - ICONS.w - ICONS.rules - PAD, 2] : [SMALL.pad - 1, SMALL.top];
-  const signs = rect(x, y, ICONS.w, ICONS.h);
-  const top = hasSigns && !isBeside ? bottom(signs) + 3 : SMALL.top;
+export function smallPlan({ w, h }: Size, detail: Detail = "tight"): CardPlan | undefined {
+  const minHeight = SMALL.minHeight[detail === "large" ? "names" : detail];
+  if (w < MIN_CARD_WIDTH.small || h < minHeight) return undefined;
+  const signs = w >= SMALL.icons && rect(w - ICONS.w - SMALL.pad, 4, ICONS.w, ICONS.h);
   const inner = w - 2 * SMALL.pad;
   return {
     form: "signs",
     w,
     h,
-    head: rect(0, 0, isBeside ? signs.x : w, SMALL.head),
+    head: rect(0, 0, signs ? signs.x : w, SMALL.head),
     tray: rect(SMALL.pad, h - TRAY_HEIGHT - 3, inner, TRAY_HEIGHT),
     capacity: rect(SMALL.pad, SMALL.head, inner, THIN_BARS_HEIGHT),
-    parts: new Map(hasSigns ? signsIn(NODE_PARTS, signs) : []),
-    ...(hasSigns && { rules: { ...signs, x: right(signs) + 2, w: ICONS.rules } }),
-    pods: rect(SMALL.pad, top, inner, h - top - 2),
+    parts: new Map(signs ? signsIn(NODE_PARTS, signs) : []),
+    pods: rect(SMALL.pad, SMALL.top, inner, h - SMALL.top - 3),
   };
 }
 

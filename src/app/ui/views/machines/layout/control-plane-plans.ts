@@ -9,7 +9,7 @@ import {
 } from "./card-plans";
 import type { CardPlan, Detail } from "./card-plans";
 import { bottom, rect, right, type Rect, type Size } from "../../shared/kit/geometry";
-import { hubPlan, masterPlan, portsOf, type HubRows } from "./master-plans";
+import { narrowMasterPlan, portsOf, stackPlan, type StackRows } from "./master-plans";
 
 /** The ID of the card that stands for the hidden masters. Machine names contain no spaces. */
 export const PROVIDER_CARD = "control plane";
@@ -45,12 +45,12 @@ export function providerPlan({ w, h }: Size): CardPlan {
   const etcd = centred(server.x - link - side, side, Math.min(PROVIDER.etcd, server.h));
   const parts = new Map([["etcd", etcd], ["kube-apiserver", server], ...clients]);
   const none = rect(0, 0, 0, 0);
-  const ports = { ...portsOf(parts), cloud: right(server) + link + side - PROVIDER.cloudPort };
+  const ports = { ...portsOf(parts, w), cloud: right(server) + link + side - PROVIDER.cloudPort };
   return { form: "names", w, h, head: none, pods: none, parts, ports };
 }
 
 export interface PodHost {
-  /** The only master. etcd's band would enclose pods that lie between two members. */
+  /** The only master, whose etcd needs no line to other members. */
   readonly isAlone: boolean;
   /** The card also has the kubelet and kube-proxy. */
   readonly isNode: boolean;
@@ -59,7 +59,7 @@ export interface PodHost {
 /** The widths on a card whose pods are beside its components, and the minimum widths of such a card. */
 const BESIDE = { hub: 320, link: 36, nodeParts: 140, runtimeLink: 28, minCard: 600, minNodeCard: 760 };
 /** The hub's rows on a card that has height to spare. */
-const SPREAD_ROWS: HubRows = { top: 44, etcd: 40, gap: 52, row: 40, rowGap: 14, below: 12 };
+const SPREAD_ROWS: StackRows = { top: 44, etcd: 40, gap: 52, row: 40, rowGap: 14, below: 12 };
 const MAX_SPREAD_GAP = 120;
 const NODE_ROW = { max: 38, below: 26, gap: 4 };
 const THIN_BARS = 3;
@@ -69,12 +69,12 @@ const withNodeRuntime = (plan: CardPlan, frame: Rect): CardPlan =>
   withRuntime({ ...plan, capacity: { ...frame, y: frame.y - THIN_BARS - 1, h: THIN_BARS } }, frame);
 
 function besidePlan({ w, h }: Size, detail: Detail, cloud: boolean, isNode: boolean): CardPlan {
-  const spread = hubPlan(BESIDE.hub, "names", SPREAD_ROWS, cloud);
+  const spread = stackPlan(BESIDE.hub, "names", SPREAD_ROWS, cloud);
   const gap = Math.min(MAX_SPREAD_GAP, SPREAD_ROWS.gap + Math.floor((h - spread.h) / 2));
   const hub =
-    spread.h <= h && detail !== "figures"
-      ? hubPlan(BESIDE.hub, "names", { ...SPREAD_ROWS, gap }, cloud)
-      : masterPlan(BESIDE.hub, detail, cloud);
+    spread.h <= h
+      ? stackPlan(BESIDE.hub, "names", { ...SPREAD_ROWS, gap }, cloud)
+      : narrowMasterPlan(BESIDE.hub, detail, cloud);
   const plan = { ...hub, w, h: Math.max(h, hub.h), head: { ...hub.head, w } };
   const top = bottom(hub.head) + PAD / 2;
   const frameFrom = (x: number): Rect => rect(x, top, w - x - PAD, plan.h - top - PAD);
@@ -86,7 +86,7 @@ function besidePlan({ w, h }: Size, detail: Detail, cloud: boolean, isNode: bool
   const kubelet = rect(hub.w + BESIDE.link, server.y, BESIDE.nodeParts, row);
   parts.set("kubelet", kubelet).set("kube-proxy", { ...kubelet, y: bottom(server) - row });
   return withNodeRuntime(
-    { ...plan, parts, ports: portsOf(parts) },
+    { ...plan, parts, ports: portsOf(parts, w) },
     frameFrom(right(kubelet) + BESIDE.runtimeLink),
   );
 }
@@ -99,13 +99,13 @@ const NODE_GAPS = { default: [22, 20], tight: [14, 12] } as const;
 const MIN_NODE_WIDTH = 212;
 
 function belowPlan({ w, h }: Size, detail: Detail, cloud: boolean, isNode: boolean): CardPlan {
-  const hub = masterPlan(w, detail, cloud);
+  const hub = narrowMasterPlan(w, detail, cloud);
   const areaFrom = (y: number): Rect =>
     rect(SIDE.lane, y, w - 2 * SIDE.lane, Math.max(MIN_RUNTIME_HEIGHT, h - y - PAD));
   const around = (area: Rect): CardPlan => ({
     ...hub,
     h: bottom(area) + PAD,
-    ports: { api: SIDE.line, cloud: w - SIDE.line },
+    ports: { ...portsOf(hub.parts, w), api: SIDE.line, cloud: w - SIDE.line },
   });
   const area = areaFrom(hub.h);
   if (area.w < MIN_CARD_WIDTH.worker - 2 * PAD || hub.form === "signs")

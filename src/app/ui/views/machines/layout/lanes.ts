@@ -16,9 +16,9 @@ import { processRect, type StageLayout } from "./layout";
 import { hasName, POD_GAP, slotRect, type StagePlaces } from "./pod-places";
 
 /** The distances of the lanes from a card: above a worker in a lower row, below a card, and beside the rows. */
-const OFFSET = { above: 8, belowWorker: 10, belowMaster: 3, side: 5 };
+const OFFSET = { above: 8, belowWorker: 9, belowMaster: 3, side: 7 };
 /** The distance from the rows at which the data traffic of you and the provider passes them. */
-export const OUTER_LANE = 13;
+export const OUTER_LANE = 14;
 
 export const isOutside = (host: string): boolean =>
   host === "workstation" || host === "users" || host === "cloud";
@@ -26,15 +26,15 @@ export const isOutside = (host: string): boolean =>
 /** The card on which a machine is drawn: its own, its rack, or the provider's. */
 export const cardOf = ({ groupOf }: StageLayout, host: string): string => groupOf.get(host) ?? host;
 
-/** The x coordinate at which a component's line leaves its card. By default, that of the API server or the kubelet. */
-export function portX({ plans }: StageLayout, host: string, card: Rect, name = ""): number {
+/** The x coordinate at which the line of the API server, or of the kubelet and kube-proxy, leaves its card. */
+export function portX({ plans }: StageLayout, host: string, card: Rect): number {
   const plan = plans.get(host);
-  const own = plan && (uplink(plan, name) ?? uplink(plan, plan.ports ? "kube-apiserver" : "kubelet"));
+  const own = plan && uplink(plan, plan.ports ? "kube-apiserver" : "kubelet");
   return card.x + (own?.at(-1)?.[0] ?? card.w / 2);
 }
 
 /** Route from a card to the load balancer. The first segment belongs to this host alone. */
-export function controlLane(layout: StageLayout, host: string, name?: string): Point[] {
+export function controlLane(layout: StageLayout, host: string): Point[] {
   const card = layout.hosts.get(host);
   const { hub, busY, rows } = layout;
   if (!card) return [];
@@ -42,7 +42,7 @@ export function controlLane(layout: StageLayout, host: string, name?: string): P
   if (host === "workstation")
     return [[right(card), hub[1]], [layout.hosts.get("load-balancer")?.x ?? hub[0], hub[1]], hub];
   if (host === "cloud") return line([centreX(card), card.y], busY.masters, ...hub);
-  const x = portX(layout, host, card, name);
+  const x = portX(layout, host, card);
   if (card.y < hub[1]) return line([x, bottom(card)], busY.masters, ...hub);
   const detour = card.y === rows.workers.y ? [] : [card.y - OFFSET.above, rows.workers.x - OFFSET.side];
   return line([x, card.y], ...detour, busY.workers, ...hub);
@@ -62,10 +62,13 @@ export function cloudLane({ hosts, plans, busY }: StageLayout, master: string): 
     : line(start, (start[1] + busY.masters) / 2, centreX(provider), provider.y);
 }
 
-/** The y coordinate of the middle of the etcd members. */
-export function railY(layout: StageLayout): number {
-  const etcd = processRect(layout, layout.masters[0] ?? "", "etcd");
-  return etcd ? centreY(etcd) : 0;
+/** Route from one etcd member to another, along the line above the masters. */
+export function etcdLane(layout: StageLayout, from: string, to: string): Point[] {
+  const [start, end] = [from, to].map((id): Point | undefined => {
+    const [card, member] = [layout.hosts.get(id), processRect(layout, id, "etcd")];
+    return card && member && [card.x + (layout.plans.get(id)?.ports?.etcd ?? 0), member.y];
+  });
+  return start && end ? line(start, layout.busY.etcd, ...end) : [];
 }
 
 /** The route from a card's lower edge down to the row of Services at `y`: straight, or else beside the rows. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { DEFAULT_CONFIG } from "../../../core/scene/cluster-store";
 import { machines, PROJECTOR, testStageGeometry } from "../testing/stage-geometry";
 import { cameraInLink, cameraOnStage } from "./camera";
+import { withExtras } from "./card-extras";
 import { MASTER_PARTS, NODE_PARTS } from "./card-plans";
 import { bottom, centreX, centreY, overlap, right, type Rect } from "../../shared/kit/geometry";
 import { hasName, lettersIn, placePods } from "./pod-places";
@@ -9,13 +10,14 @@ import { zonesOf } from "./worker-grid";
 import { masterPlan } from "./master-plans";
 
 const TERMINAL = { w: 960, h: 335 };
+const WHOLE_PROJECTOR = { w: 1280, h: 565 };
 const SCREENS = {
   projector: { area: PROJECTOR },
   "projector with the terminal": { area: TERMINAL },
   "projector with the inspector": { area: { w: 620, h: 541 } },
-  "whole projector": { area: { w: 1280, h: 523 }, hasStatus: true },
+  "whole projector": { area: WHOLE_PROJECTOR, hasStatus: true },
   laptop: { area: { w: 1170, h: 600 }, zoom: 1.07 },
-  "large screen": { area: { w: 1650, h: 890 }, zoom: 1.3, figures: true },
+  "large screen": { area: { w: 1650, h: 890 }, zoom: 1.3, isNear: true },
   tablet: { area: { w: 820, h: 900 }, zoom: 0.85 },
   "window without room": { area: { w: -20, h: 0 } },
 };
@@ -84,7 +86,6 @@ it.each([
   [PROJECTOR, 1, 1, "names", "names"],
   [PROJECTOR, 3, 5, "names", "small"],
   [PROJECTOR, 7, 4, "small", "small"],
-  [PROJECTOR, 3, 12, "names", "signs"],
   [TERMINAL, 3, 4, "small", "small"],
   [TERMINAL, 5, 3, "signs", "small"],
 ])("keeps the text size in %o with %i masters and %i workers", (area, count, workers, master, worker) => {
@@ -94,13 +95,37 @@ it.each([
 });
 
 it.each([
-  ["the projector", { area: { w: 1280, h: 523 } }],
-  ["a window of 1366×768", { area: { w: 1366, h: 506 }, zoom: 506 / 523 }],
-  ["a window of 1366×650", { area: { w: 1366, h: 418 }, zoom: 418 / 523 }],
+  ["the projector", { area: WHOLE_PROJECTOR }],
+  ["a window of 1366×768", { area: { w: 1366, h: 580 } }],
+  ["a window of 1366×650", { area: { w: 1366, h: 462 }, zoom: 462 / 540 }],
 ])("has large text on %s, and four pods on a worker keep their status", (_, screen) => {
   const { zoom, detail, pods } = testStageGeometry(screen, { slots: 4, letters: 19 });
   expect([zoom, detail]).toEqual(["zoom" in screen ? screen.zoom : 1, "large"]);
   expect([...pods.get("worker-1")!.values()].map(({ level }) => level)).toEqual(Array(4).fill("card"));
+});
+
+it.each([12, 30])("folds the masters above %i workers on a projector, without smaller text", (workers) => {
+  const { zoom, plans, pods } = testStageGeometry({ area: WHOLE_PROJECTOR, workers }, { slots: 2 });
+  expect([zoom, plans.get("master-1")!.h]).toEqual([1, 54]);
+  const failed = withExtras(plans.get("worker-1")!, ["notice", "covered"]);
+  const needs = { slots: 2, letters: 9, volumes: false, opened: [], named: [] };
+  const sides = [...pods.get("worker-1")!.values(), ...placePods(failed, needs).values()].map(({ h }) => h);
+  expect(sides).toHaveLength(4);
+  expect(Math.min(...sides)).toBeGreaterThanOrEqual(24);
+  // Two lines: the outage, and the countdown or Kubernetes' belief.
+  expect(failed.notice!.h).toBeGreaterThanOrEqual(34);
+});
+
+it("leaves room for a label of one line on each wire between the rows of a projector", () => {
+  const { busY, rows, hosts, services } = testStageGeometry({ area: WHOLE_PROJECTOR });
+  const balancer = hosts.get("load-balancer")!;
+  const lanes = [
+    [0, busY.etcd, rows.masters.y],
+    [bottom(rows.masters), busY.masters, balancer.y],
+    [bottom(balancer), busY.workers, rows.workers.y],
+    [bottom(rows.workers), busY.services, services.y],
+  ] as const;
+  for (const [top, y, end] of lanes) expect(Math.min(y - top, end - y)).toBeGreaterThanOrEqual(12);
 });
 
 describe("pods", () => {
@@ -164,11 +189,11 @@ it.each(Object.entries(SCREENS))("maps a link's camera to the same machine on a 
 it.each([230, 300, 420])(
   "keeps the component arrangement of a master of width %i at every level of detail",
   (w) => {
-    const [tight, ...others] = (["tight", "dense", "names", "figures"] as const).map((detail) =>
+    const [tight, ...others] = (["tight", "dense", "names"] as const).map((detail) =>
       [...masterPlan(w, detail, true).parts]
         .sort(([, a], [, b]) => a.y - b.y)
         .map(([name, { x }]) => [name, x]),
     );
-    expect(others).toEqual([tight, tight, tight]);
+    expect(others).toEqual([tight, tight]);
   },
 );

@@ -14,7 +14,7 @@ import {
 } from "../../shared/kit/geometry";
 import { COLUMN_GAP, workerGrid, type WorkerGrid, type Zone } from "./worker-grid";
 import { podHostPlan, PROVIDER_CARD, providerPlan } from "./control-plane-plans";
-import { masterPlan } from "./master-plans";
+import { masterPlan, narrowMasterPlan } from "./master-plans";
 import { LARGE_BAND_WIDTH, MIN_BAND_WIDTH, placeOutside, WAITING_BOX } from "./outside-places";
 
 export interface LayoutInput {
@@ -24,8 +24,8 @@ export interface LayoutInput {
   readonly hasStatus?: boolean;
   /** Preferred zoom, used if the layout fits. */
   readonly zoom: number;
-  /** Show metrics: a single user is at a large screen. */
-  readonly figures: boolean;
+  /** A single user is at a large screen, and can read smaller text. */
+  readonly isNear: boolean;
   readonly masters: readonly string[];
   readonly zones: readonly Zone[];
   readonly cloud: boolean;
@@ -59,98 +59,50 @@ export interface StageLayout {
   readonly groupOf: ReadonlyMap<string, string>;
   /** The area for each kind of card. The workers' has no height if the masters are the only machines for pods. */
   readonly rows: Readonly<Record<"masters" | "workers", Rect>>;
-  /** The surface behind each row, with its title above the cards if there is room. */
+  /** The area around each row, with its title above the cards. */
   readonly frames: Readonly<Record<"masters" | "workers", Rect>>;
   readonly zones: ReadonlyMap<string, Rect>;
   /** The centre of the API load balancer, where all control wires meet. */
   readonly hub: Point;
-  /** The y coordinates of the lines that join each row's wires, above and below the load balancer. */
-  readonly busY: Readonly<Record<"masters" | "workers", number>>;
+  /** The y coordinates of the lines that join etcd's members, the API servers, the workers, and a Service's pods. */
+  readonly busY: Readonly<Record<"etcd" | "masters" | "workers" | "services", number>>;
   readonly waiting: Rect;
   /** The row of Services on the path of user traffic. */
   readonly services: Rect;
 }
 
 export const RACK_SIZE = 100;
-const MAX_WORKERS = { card: 20, small: 60 };
+/** Beyond `card` workers, or `nearCard` on a large screen, the cards are compact and the masters fold. */
+const MAX_WORKERS = { card: 8, nearCard: 20, small: 60 };
 /** Up to this many workers keep their component names, even at the cost of smaller text. */
 const FEW_WORKERS = 5;
-/** Metrics are worth text that is smaller by this factor. */
-const MIN_FIGURES_ZOOM = 0.88;
 /** A wider master card would only add empty space. */
 const MAX_MASTER_WIDTH = 480;
 const ZONE_LABEL_HEIGHT = 28;
-/** The margins of the rows of cards. The right one holds the button that adds a machine. */
-const MARGIN = { left: 18, right: 32, frame: 8 };
-/** A narrower row wraps the masters' legend into two lines. */
-const LEGEND = { width: 1000, line: 22 };
-/** The distance of the workers' bus from small cards, whose wires would otherwise cross the frame's title. */
+/** The margins of the rows of cards, and of their frames. */
+const MARGIN = { row: 20, frame: 8 };
+/** The distance from the cards of a bus that must pass below the workers' title. */
 const LOW_BUS = 8;
+/** A master of less than this width has its etcd's line below the title, which then needs a row of its own. */
+const TITLE_ROW = { cardWidth: 180, sharedWidth: 290, height: 18 };
 /** The heights that the workers keep, at least, if masters run pods too, and the masters' share of the rest. */
 const POD_SHARES = { withoutWorkers: 60, withWorkers: 110, masters: 0.4 };
 
 /**
- * The heights around the cards, from top to bottom: the masters' title; from their cards to their bus, and to the band
- * of the load balancer; that band; from there to the workers' bus; the workers' title; from their cards to the row of
- * Services; and that row.
+ * The heights around the cards, from top to bottom: the masters' title, with etcd's line; from their cards to their
+ * bus, and to the band of the load balancer; that band; the workers' title, with their bus; from their cards to the row
+ * of Services; and that row. Unless the map is dense, a label fits on each line.
  */
 type Spacing = Readonly<
-  Record<
-    "title" | "bus" | "aboveBand" | "band" | "belowBand" | "workersTitle" | "aboveServices" | "services",
-    number
-  >
+  Record<"title" | "bus" | "aboveBand" | "band" | "workersTitle" | "aboveServices" | "services", number>
 >;
 
-const NAMES: Spacing = {
-  title: 30,
-  bus: 17,
-  aboveBand: 26,
-  band: 32,
-  belowBand: 10,
-  workersTitle: 32,
-  aboveServices: 18,
-  services: 32,
+const SPACING: Readonly<Record<Detail, Spacing>> = {
+  large: { title: 30, bus: 17, aboveBand: 30, band: 32, workersTitle: 34, aboveServices: 28, services: 32 },
+  names: { title: 30, bus: 17, aboveBand: 30, band: 30, workersTitle: 36, aboveServices: 28, services: 30 },
+  dense: { title: 26, bus: 13, aboveBand: 22, band: 28, workersTitle: 34, aboveServices: 20, services: 28 },
+  tight: { title: 24, bus: 8, aboveBand: 13, band: 22, workersTitle: 26, aboveServices: 12, services: 24 },
 };
-const LARGE: Spacing = {
-  title: 28,
-  bus: 11,
-  aboveBand: 18,
-  band: 30,
-  belowBand: 7,
-  workersTitle: 8,
-  aboveServices: 14,
-  services: 30,
-};
-/** From this height on, large text leaves room for the workers' title. */
-const LARGE_TITLE = { minHeight: 550, workersTitle: 32 };
-const DENSE: Spacing = {
-  title: 24,
-  bus: 14,
-  aboveBand: 20,
-  band: 28,
-  belowBand: 6,
-  workersTitle: 24,
-  aboveServices: 14,
-  services: 28,
-};
-const TIGHT: Spacing = {
-  title: 22,
-  bus: 7,
-  aboveBand: 11,
-  band: 22,
-  belowBand: 6,
-  workersTitle: 6,
-  aboveServices: 10,
-  services: 24,
-};
-
-/** Small workers need their title for the legend of their icons. */
-function spacingOf(detail: Detail, workerMode: WorkerMode, height: number): Spacing {
-  if (detail === "large")
-    return height < LARGE_TITLE.minHeight ? LARGE : { ...LARGE, workersTitle: LARGE_TITLE.workersTitle };
-  const spacing = { figures: NAMES, names: NAMES, dense: DENSE, tight: TIGHT }[detail];
-  return workerMode === "small" ? { ...spacing, workersTitle: NAMES.workersTitle + LOW_BUS / 2 } : spacing;
-}
 
 function racksOf(zones: readonly Zone[]): Map<string, readonly string[]> {
   const all = zones.flatMap(({ workers }) => workers);
@@ -178,15 +130,17 @@ function mastersBand({ empty, masters, podsOnMasters }: LayoutInput, band: Rect)
 function placeMasters(
   input: LayoutInput,
   band: Rect,
-  detail: Detail,
+  [detail, isFolded]: readonly [Detail, boolean],
   [minTop, below]: readonly [number, number],
 ): { plan: CardPlan; row: Rect } {
   const { masters, cloud, podsOnMasters, masterCards } = input;
   const each = Math.floor((band.w + COLUMN_GAP) / Math.max(1, masters.length)) - COLUMN_GAP;
   const w = podsOnMasters ? each : Math.min(MAX_MASTER_WIDTH, each);
-  const bare = masterPlan(w, detail, cloud);
-  const hasTwoLines = bare.form === "signs" && band.w < LEGEND.width;
-  const top = Math.max(minTop, hasTwoLines ? 2 * LEGEND.line : 0);
+  const bare = podsOnMasters
+    ? narrowMasterPlan(w, detail, cloud)
+    : masterPlan(w, detail, cloud, isFolded && masterCards !== "provider");
+  const hasTitleRow = masters.length > 1 && w < TITLE_ROW[masterCards === "shared" ? "sharedWidth" : "cardWidth"];
+  const top = minTop + (hasTitleRow ? TITLE_ROW.height : 0);
   const free = band.h - top - bare.h - below;
   const share =
     countOf(input) === 0
@@ -238,20 +192,20 @@ function tryLayout(
   zoom: number,
 ): StageLayout | undefined {
   const size = { w: Math.floor(input.area.w / zoom), h: Math.floor(input.area.h / zoom) };
-  const band = rect(MARGIN.left, 0, size.w - MARGIN.left - MARGIN.right, size.h);
+  const band = rect(MARGIN.row, 0, size.w - 2 * MARGIN.row, size.h);
   const racks = racksOf(workerMode === "rack" ? input.zones : []);
   const zones = workerMode === "rack" ? [{ name: "", workers: [...racks.keys()] }] : input.zones;
   const named = zones.some(({ name }) => name !== "") ? ZONE_LABEL_HEIGHT : 0;
-  const spacing = spacingOf(detail, workerMode, size.h);
+  const spacing = SPACING[detail];
   const workersTitle = isMastersOnly(input) ? 0 : spacing.workersTitle;
-  const between = spacing.aboveBand + spacing.band + spacing.belowBand + workersTitle;
+  const between = spacing.aboveBand + spacing.band + workersTitle;
   const under = spacing.aboveServices + spacing.services + 2 + named;
-  const placed = placeMasters(input, mastersBand(input, band), detail, [spacing.title, between + under]);
+  const placed = placeMasters(input, mastersBand(input, band), [detail, workerMode !== "card"], [spacing.title, between + under]);
   const { plan, row } = placed;
   const area = { ...band, y: bottom(row) + between, h: size.h - bottom(row) - between - under };
-  const planFor = { card: (card: Size) => workerPlan(card, detail), small: smallPlan, rack: rackPlan };
-  const withoutWorkers = isMastersOnly(input) && area.h === 0 ? () => plan : smallPlan;
-  const grid = workerGrid(zones, area, countOf(input) === 0 ? withoutWorkers : planFor[workerMode]);
+  const planFor = { card: workerPlan, small: smallPlan, rack: rackPlan }[workerMode];
+  const withoutWorkers = isMastersOnly(input) && area.h === 0 ? () => plan : (card: Size) => smallPlan(card);
+  const grid = workerGrid(zones, area, countOf(input) === 0 ? withoutWorkers : (card) => planFor(card, detail));
   const minWidth =
     MIN_CARD_WIDTH[input.masterCards === "provider" ? "provider" : detail === "large" ? detail : "master"];
   if (!grid || plan.w < minWidth || band.w < (detail === "large" ? LARGE_BAND_WIDTH : MIN_BAND_WIDTH))
@@ -267,11 +221,7 @@ function tryLayout(
     bottom: { ...band, y: size.h - spacing.services - 2, h: spacing.services },
     ports: cards.masters.map((id) => (cards.hosts.get(id)?.x ?? 0) + (plan.ports?.api ?? 0)),
   });
-  const workersBus = workerMode === "small" ? area.y - LOW_BUS : bottom(balancer) + spacing.belowBand;
-  const [framePad, aboveWorkers] = [
-    spacing.aboveServices / 3,
-    Math.max(2, workersTitle - spacing.belowBand / 2),
-  ];
+  const isOneRow = workerMode === "card" && [...grid.cards.values()].every(({ y }) => y === area.y);
   return {
     ...cards,
     zoom,
@@ -283,11 +233,16 @@ function tryLayout(
     waiting,
     hosts: new Map([...cards.hosts, ...hosts]),
     hub: [centreX(balancer), centreY(balancer)],
-    busY: { masters: bottom(row) + spacing.bus, workers: workersBus },
+    busY: {
+      etcd: row.y - spacing.title / 2,
+      masters: bottom(row) + spacing.bus,
+      workers: area.y - (isOneRow ? workersTitle / 2 : Math.min(LOW_BUS, workersTitle / 5)),
+      services: services.y - spacing.aboveServices / 2,
+    },
     rows: { masters: row, workers: area },
     frames: {
       masters: expandRect(row, MARGIN.frame, row.y - 1, spacing.bus / 3),
-      workers: expandRect(area, MARGIN.frame, aboveWorkers, framePad + named),
+      workers: expandRect(area, MARGIN.frame, workersTitle, spacing.aboveServices / 4 + named),
     },
     zones: new Map(
       [...grid.zones].map(([name, zone]) => [name, expandRect(zone, 4, 4, ZONE_LABEL_HEIGHT + 2)]),
@@ -295,7 +250,7 @@ function tryLayout(
   };
 }
 
-/** Drops detail in a fixed order (metrics, large text, spacing, the workers' component names) before scaling down. */
+/** Drops detail in a fixed order (large text, spacing, the workers' component names) before scaling down. */
 export function stageLayout(requested: LayoutInput): StageLayout {
   const input = {
     ...requested,
@@ -303,20 +258,17 @@ export function stageLayout(requested: LayoutInput): StageLayout {
   };
   const count = countOf(input);
   // A user sits close to a large screen, so imported and larger clusters can be drawn smaller.
-  const near = !input.figures ? 1 : input.sized ? 0.65 : count > 4 ? 0.8 : 1;
+  const near = !input.isNear ? 1 : input.sized ? 0.65 : count > 4 ? 0.8 : 1;
   // Masters with pods, and the slots of an empty cluster, have no plan for large text.
   const allowsLarge = !input.podsOnMasters && !input.empty && count > 0;
   const fit = (mode: WorkerMode, share: number): StageLayout | undefined => {
     const at = (detail: Detail): StageLayout | undefined =>
       tryLayout(input, mode, detail, input.zoom * near * share);
-    // Many workers need the height more than the gaps do.
-    const spaced = mode === "card" ? ((allowsLarge ? at("large") : undefined) ?? at("names")) : undefined;
-    const withFigures = (factor: number): StageLayout | undefined =>
-      input.figures ? tryLayout(input, mode, "figures", input.zoom * near * share * factor) : undefined;
-    return withFigures(1) ?? withFigures(MIN_FIGURES_ZOOM) ?? spaced ?? at("dense") ?? at("tight");
+    const large = mode === "card" && allowsLarge ? at("large") : undefined;
+    return large ?? at("names") ?? at("dense") ?? at("tight");
   };
-  const shares =
-    count > MAX_WORKERS.card ? [] : count <= FEW_WORKERS || input.figures ? [1, 0.9, 0.8, 0.7] : [1];
+  const hasCards = count <= MAX_WORKERS[input.isNear ? "nearCard" : "card"];
+  const shares = !hasCards ? [] : count <= FEW_WORKERS || input.isNear ? [1, 0.9, 0.8, 0.7] : [1];
   let layout: StageLayout | undefined;
   for (const share of shares) layout ??= fit("card", share);
   for (let share = 1; !layout; share *= 0.92)

@@ -23,26 +23,23 @@ interface OutsidePlaces {
 }
 
 /**
- * In a band narrower than `FULL_BAND_WIDTH`, you and the provider have only their first word, and the users only the
- * count of their failed responses. `status` is the least that the Services leave for the cluster's status.
+ * In a band narrower than `FULL_BAND_WIDTH`, you have only your first word, and the users only the
+ * count of their failed responses. `link` is the line from them to their Service, and `status` the least that the Services leave for the cluster's status.
  */
 const WIDTH = {
-  short: { workstation: 76, cloud: 96, balancer: 172, users: 180, status: 150 },
-  full: { workstation: 140, cloud: 168, balancer: 172, users: 372, status: 170 },
-  figures: { workstation: 140, cloud: 168, balancer: 280, users: 480, status: 170 },
-  large: { workstation: 172, cloud: 132, balancer: 212, users: 436, status: 170 },
+  short: { workstation: 76, cloud: 96, balancer: 172, users: 180, link: 32, status: 150 },
+  full: { workstation: 140, cloud: 120, balancer: 172, users: 364, link: 44, status: 170 },
+  large: { workstation: 164, cloud: 120, balancer: 204, users: 430, link: 72, status: 170 },
 };
 export const LARGE_BAND_WIDTH = 1130;
 const FULL_BAND_WIDTH = 820;
 export const MIN_BAND_WIDTH = 400;
-/** The minimum lengths of the lines from you to the load balancer, and from the users to their Service. */
-const LINK = { workstation: 24, users: 32 };
-/** React Flow's attribution reaches this far into the bottom band. */
-const ATTRIBUTION_WIDTH = 26;
+/** The minimum length of the line from you to the load balancer. */
+const WORKSTATION_LINK = 24;
 
 export const WAITING_ROW_HEIGHT = 26;
 /** The row has room for its label, a pod and a count. */
-const WAITING_ROW = { width: 340, gap: 8 };
+const WAITING_ROW = { width: 284, gap: 8 };
 export const WAITING_BOX = { minWidth: 200, maxWidth: 340, gap: 24, minBand: 600 };
 
 /** A box beside the masters if they leave space, or else the row from the load balancer to `end`. */
@@ -54,7 +51,7 @@ function waitingRect({ masters, middle }: Bands, balancer: Rect, end: number): R
 }
 
 /** The minimum horizontal offset between the wires of the load balancer and of a master. */
-const MIN_OFFSET = 30;
+const MIN_OFFSET = 22;
 
 /** Below the only API server, or else in the middle, but no further right than `max`. */
 function balancerCentre(band: Rect, ports: readonly number[], max: number): number {
@@ -67,7 +64,7 @@ export function placeOutside(bands: Bands): OutsidePlaces {
   const { middle, bottom, cloud, detail, ports } = bands;
   const widths =
     WIDTH[
-      middle.w < FULL_BAND_WIDTH ? "short" : detail === "large" || detail === "figures" ? detail : "full"
+      middle.w < FULL_BAND_WIDTH ? "short" : detail === "large" ? detail : "full"
     ];
   const workstation = { ...middle, w: widths.workstation };
   const provider = { ...middle, x: right(middle) - widths.cloud, w: widths.cloud };
@@ -76,7 +73,7 @@ export function placeOutside(bands: Bands): OutsidePlaces {
   const x =
     balancerCentre(middle, ports, end - textScaleOf(detail) * WAITING_ROW.width - WAITING_ROW.gap - w / 2) -
     w / 2;
-  const balancer = { ...middle, x: Math.max(right(workstation) + LINK.workstation, x), w };
+  const balancer = { ...middle, x: Math.max(right(workstation) + WORKSTATION_LINK, x), w };
   const users = { ...bottom, w: widths.users };
   const hosts = new Map([
     ["workstation", workstation],
@@ -84,11 +81,11 @@ export function placeOutside(bands: Bands): OutsidePlaces {
     ["users", users],
   ]);
   if (cloud) hosts.set("cloud", provider);
-  const first = right(users) + LINK.users;
+  const first = right(users) + widths.link;
   const services = {
     ...bottom,
     x: first,
-    w: right(bottom) - (bands.hasStatus ? widths.status : ATTRIBUTION_WIDTH) - first,
+    w: right(bottom) - (bands.hasStatus ? widths.status : 0) - first,
   };
   return { hosts, balancer, services, waiting: waitingRect(bands, balancer, end) };
 }

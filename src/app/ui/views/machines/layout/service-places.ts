@@ -55,8 +55,6 @@ export const NO_SERVICES: ServiceRow = { cards: [], hidden: [], isCompact: false
 
 const MAX_SERVICES = 4;
 const GAP = 12;
-/** The distance of the wires to the pods from the row. */
-const LANE_OFFSET = 6;
 const MORE_WIDTH = 52;
 /** A compact card truncates a longer name. */
 const MAX_COMPACT_NAME = 12;
@@ -66,8 +64,8 @@ const MIN_STATUS_WIDTH = 68;
 const CHAR_WIDTH = { name: 11, compactName: 10, status: 8.3, boldStatus: 9.2 };
 
 function widthOf(scene: ServiceScene, view: ServiceView, isCompact: boolean, textScale: number): number {
-  // Except for its status, a full card already has larger text than the smallest.
-  const scale = isCompact ? textScale : (1 + textScale) / 2;
+  // The widths of a full card are those for text of 18 px.
+  const scale = isCompact ? textScale : (textScale * 16) / 18;
   if (view.id === scene.entry)
     return scale * (isCompact ? 136 : 164 + (view.external[0]?.length ?? 0) * CHAR_WIDTH.name);
   const name = serviceLabel(scene.services, view, scene.problems).length;
@@ -163,7 +161,7 @@ export function serviceRow(
 }
 
 /** Places the cards left to right, narrower if they must be. */
-export function placeServices({ services: area }: StageLayout, row: ServiceRow): ServicePlaces {
+export function placeServices({ services: area, busY }: StageLayout, row: ServiceRow): ServicePlaces {
   const { cards, hidden, isCompact } = row;
   const scale = Math.min(1, (area.w - overheadOf(row)) / cardsWidth(row));
   let { x } = area;
@@ -175,6 +173,6 @@ export function placeServices({ services: area }: StageLayout, row: ServiceRow):
   return {
     shown,
     ...(hidden.length > 0 && { moreServices: { ids: hidden, rect: { ...area, x, w: MORE_WIDTH } } }),
-    laneY: area.y - LANE_OFFSET,
+    laneY: busY.services,
   };
 }

@@ -36,9 +36,9 @@ export interface WorkerGrid {
   readonly zones: ReadonlyMap<string, Rect>;
 }
 
-export const COLUMN_GAP = 12;
+export const COLUMN_GAP = 10;
 /** Two wires run between rows: the users' and the control plane's. */
-export const ROW_GAP = 22;
+export const ROW_GAP = 26;
 const IDEAL_ASPECT_RATIO = 1.6;
 
 /** The grid with the largest cards and the fewest empty cells, or undefined if no card fits. */

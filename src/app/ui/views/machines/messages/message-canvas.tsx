@@ -69,5 +69,5 @@ export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode 
       for (const end of unsubscribes) end();
     };
   }, [still, flow, stage]);
-  return <canvas ref={canvas} className="pointer-events-none absolute size-0 z-[5]" aria-hidden />;
+  return <canvas ref={canvas} className="pointer-events-none absolute size-0 z-note" aria-hidden />;
 }

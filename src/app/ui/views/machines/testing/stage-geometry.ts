@@ -16,7 +16,7 @@ export function testStageGeometry(
   const layout = stageLayout({
     area: PROJECTOR,
     zoom: 1,
-    figures: false,
+    isNear: false,
     masters: machines("master", 3),
     zones: [{ name: "", workers: machines("worker", workers) }],
     cloud: true,

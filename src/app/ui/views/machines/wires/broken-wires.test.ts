@@ -1,6 +1,8 @@
 import { expect, it } from "vitest";
 import type { Problem } from "../../../../../scene/model/problems";
-import { isBrokenLink } from "./broken-wires";
+import { testStageGeometry } from "../testing/stage-geometry";
+import { controlWires } from "./wire-paths";
+import { isBrokenLink, isWireBroken } from "./broken-wires";
 
 const IGNORED: Problem = {
   key: "no-controller",
@@ -22,3 +24,17 @@ it.each([
     ).toBe(expected);
   },
 );
+
+it.each([
+  [["master-2"], ["rail of master-2"]],
+  [["master-1"], ["rail of master-1", "rail to master-2"]],
+  [
+    ["master-1", "master-2"],
+    ["rail of master-1", "rail of master-2", "rail to master-2", "rail of master-3", "rail to master-3"],
+  ],
+])("with %j off, breaks only the pieces of etcd's wire that no two members use", (off, broken) => {
+  const hosts = Object.fromEntries(off.map((id) => [id, { powered: false }]));
+  const scene = { hosts, links: {}, traffic: {} } as never;
+  const rails = controlWires(testStageGeometry()).filter(({ kind }) => kind === "rail");
+  expect(rails.filter((wire) => isWireBroken(wire, scene)).map(({ id }) => id)).toEqual(broken);
+});

@@ -36,12 +36,11 @@ export function isWireBroken({ kind, source, target, parts, pods }: Wire, scene:
     return pods.some((uid) => fails(scene.pods[uid])) || (source === service && failsBehindProxy(scene));
   if (kind === "users") return allFail && (source === "users" || target === service);
   if (kind === "api" && target === "workstation" && isEndpointOff(scene)) return true;
-  const ends = [source, target];
-  if (parts !== undefined && ends.some((id) => scene.hosts[id]?.powered === false)) return true;
-  return (
-    kind === "rail" &&
-    Object.values(scene.links).some(
-      ({ a, b, cutAB, cutBA }) => (cutAB || cutBA) && ends.includes(a) && ends.includes(b),
-    )
+  const isOff = (id: string): boolean => scene.hosts[id]?.powered === false;
+  if (kind === "api") return [source, target].some(isOff);
+  // A piece of etcd's wire works while any two members talk through it.
+  const cuts = Object.values(scene.links).filter(({ cutAB, cutBA }) => cutAB || cutBA);
+  return (parts ?? []).every(
+    (pair) => pair.some(isOff) || cuts.some(({ a, b }) => pair.includes(a) && pair.includes(b)),
   );
 }

@@ -57,7 +57,7 @@ export function CutLayer({ layout }: { readonly layout: StageLayout }): ReactNod
         {text.stage.cutHint}
       </p>
       <svg
-        className="absolute inset-0 z-10 h-full w-full cursor-crosshair touch-none"
+        className="absolute inset-0 z-float h-full w-full cursor-crosshair touch-none"
         onPointerDown={start}
         onPointerMove={move}
         onPointerUp={end}

@@ -2,8 +2,7 @@
 import type { LinkView } from "../../../../worker/protocol/protocol";
 import type { StageLayout } from "../layout/layout";
 import { svgPath } from "../../shared/kit/geometry";
-import { controlLane, railY, cardOf } from "../layout/lanes";
-import { wiredNames } from "./wire-paths";
+import { cardOf, controlLane, etcdLane } from "../layout/lanes";
 import { PROVIDER_CARD } from "../layout/control-plane-plans";
 
 export interface CutMark {
@@ -29,7 +28,8 @@ interface Place {
 
 /** The distance between the marks of one wire. */
 const STEP = 26;
-const BELOW_MASTERS = 10;
+/** The distance of a mark on etcd's wire from the member's line. The meter is in the middle. */
+const BESIDE_MEMBER = 22;
 const LOAD_BALANCER = "load-balancer";
 
 const isCut = ({ cutAB, cutBA }: LinkView): boolean => cutAB || cutBA;
@@ -49,28 +49,22 @@ function isolated(links: readonly LinkView[], machines: readonly string[]): read
   return machines.filter((id) => cuts.get(id) === machines.length - 1);
 }
 
-/** The wires that lead to a machine. A hidden master has none. */
+/** The wire that leads to a machine. A hidden master has none. */
 function wireOf(layout: StageLayout, id: string): Place | undefined {
   if (cardOf(layout, id) === PROVIDER_CARD) return undefined;
-  const lanes = wiredNames(layout, id).map((name) => controlLane(layout, id, name).slice(0, 2));
-  const [from, to] = [lanes[0]?.[0], lanes.at(-1)?.at(-1)];
-  return (
-    from && to && { x: (from[0] + to[0]) / 2, y: (from[1] + to[1]) / 2, path: lanes.map(svgPath).join("") }
-  );
+  const [from, to] = controlLane(layout, id);
+  return from && to && { x: (from[0] + to[0]) / 2, y: (from[1] + to[1]) / 2, path: svgPath([from, to]) };
 }
 
+/** Neighbours have their mark on the wire between them. Any other link has its own line, just above the cards. */
 function railBetween(layout: StageLayout, a: string, b: string): Place | undefined {
-  const one = layout.hosts.get(a);
-  const other = layout.hosts.get(b);
-  if (!one || !other) return undefined;
-  const [left, right] = one.x < other.x ? [one, other] : [other, one];
-  const y = railY(layout);
-  const neighbours = Math.abs(layout.masters.indexOf(a) - layout.masters.indexOf(b)) === 1;
-  if (neighbours)
-    return { x: (left.x + left.w + right.x) / 2, y, path: `M${left.x + left.w} ${y}H${right.x}` };
-  // Non-adjacent masters: draw below the cards in between.
-  const under = left.y + left.h + BELOW_MASTERS;
-  return { x: (left.x + left.w + right.x) / 2, y: under, path: `M${left.x + left.w} ${under}H${right.x}` };
+  const [first = "", last = ""] = layout.masters.filter((id) => id === a || id === b);
+  const [, from, to] = etcdLane(layout, first, last);
+  if (!from || !to) return undefined;
+  const distance = layout.masters.indexOf(last) - layout.masters.indexOf(first);
+  if (distance === 1) return { x: from[0] + BESIDE_MEMBER, y: from[1], path: svgPath([from, to]) };
+  const y = layout.rows.masters.y - 2;
+  return { x: to[0] - (distance - 1) * STEP - BESIDE_MEMBER, y, path: `M${from[0]} ${y}H${to[0]}` };
 }
 
 /** Orders a link's ends so that the marker is drawn at the worker, not at a master or the load balancer. */

@@ -16,7 +16,7 @@ import type { StageGeometry } from "./routes";
 import { useTruth } from "../../shared/use-scene";
 import { isBrokenLink, isWireBroken } from "./broken-wires";
 import { useControlWires } from "./use-control-wires";
-import { serviceWires, type Wire } from "./wire-paths";
+import { BEND_RADIUS, serviceWires, type Wire } from "./wire-paths";
 
 type WireEdge = Edge<{ wire: Wire }, "wire">;
 
@@ -45,7 +45,8 @@ function WirePath({ wire }: { readonly wire: Wire }): ReactNode {
       path={path}
       meaning={carriesRequests ? "request" : isDown ? "former" : "idle"}
       state={carriesRequests ? (isDown ? "failed" : "ok") : undefined}
-      end={pods ? "head" : "none"}
+      end={pods && isDown ? "cross" : "none"}
+      radius={BEND_RADIUS / 16}
       className={clsx("wire", kind, isDown && "broken")}
       data-wire={kind}
       data-to={target}
@@ -67,7 +68,7 @@ function edgeOf(wire: Wire): WireEdge {
     source,
     target,
     type: "wire",
-    // etcd's band stays visible on a card that is raised to show its collapsed components.
+    // etcd's wire stays visible on a card that is raised to show its collapsed components.
     zIndex: wire.kind === "rail" ? 5 : 1,
     data: { wire },
     domAttributes: { "aria-hidden": true },

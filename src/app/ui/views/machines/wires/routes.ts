@@ -20,13 +20,13 @@ import {
   cloudLane,
   controlLane,
   dataLane,
+  etcdLane,
   OUTER_LANE,
 } from "../layout/lanes";
 import { processRect, rulesRect } from "../layout/layout";
 import { POD_GAP, slotRect, type StagePlaces } from "../layout/pod-places";
 import type { ServicePlace, ServicePlaces } from "../layout/service-places";
 import { apiLink, runtimeLink, uplink } from "../layout/card-lines";
-import { BAND_OUTSET } from "../layout/master-plans";
 import { PROVIDER_CARD } from "../layout/control-plane-plans";
 
 export interface Route {
@@ -99,7 +99,7 @@ const CLOUD_CONTROLLER = "cloud-controller-manager";
 function toControl(layout: StageGeometry, end: RouteEnd): Point[] {
   const { box, card, plan, pod } = end;
   const name = pod || end.name === CLOUD_CONTROLLER ? "" : end.name;
-  const lane = controlLane(layout, end.host, name);
+  const lane = controlLane(layout, end.host);
   const [port] = lane;
   if (!box || !port) return lane;
   const own = plan && uplink(plan, name);
@@ -186,14 +186,6 @@ function withinHost(a: RouteEnd, b: RouteEnd): Point[] | undefined {
   return firstClearPath(a, candidates);
 }
 
-/** Stays in etcd's band, and passes above the boxes of members in between. */
-function betweenMembers(a: Rect, b: Rect, isNext: boolean): Point[] {
-  if (a.x > b.x) return betweenMembers(b, a, isNext).toReversed();
-  const y = centreY(a);
-  const around = isNext ? [] : [right(a) + BAND_OUTSET, a.y - BAND_OUTSET, b.x - BAND_OUTSET, y];
-  return line([right(a), y], y, ...around, b.x);
-}
-
 /** One leg of user traffic. Between a pod and its own node's rules, it follows the card's lower edge. */
 function dataLeg(layout: StageGeometry, a: RouteEnd, b: RouteEnd): Point[] {
   if (a.host === b.host && [a, b].every((end) => end.pod !== undefined || isRules(end))) {
@@ -237,12 +229,7 @@ function pointsBetween(
   rules: readonly RouteEnd[],
 ): Point[] | undefined {
   if (a.host === b.host && ![a, ...rules, b].some(isRules)) return withinHost(a, b);
-  if (a.name === "etcd" && b.name === "etcd" && a.box && b.box)
-    return betweenMembers(
-      a.box,
-      b.box,
-      Math.abs(layout.masters.indexOf(a.host) - layout.masters.indexOf(b.host)) === 1,
-    );
+  if (a.name === "etcd" && b.name === "etcd" && a.box && b.box) return etcdLane(layout, a.host, b.host);
   // Load balancers send their health checks to kube-proxy itself.
   const isData = (end: RouteEnd): boolean =>
     end.pod !== undefined || isRules(end) || end.name === "kube-proxy" || end.host === "users";

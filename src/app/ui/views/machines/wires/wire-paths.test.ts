@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { testStageGeometry } from "../testing/stage-geometry";
 import { cloudWire, crosses, partitionedBy, controlWires, serviceWires } from "./wire-paths";
 import { bottom, centreX, centreY } from "../../shared/kit/geometry";
-import { controlLane, railY } from "../layout/lanes";
+import { controlLane } from "../layout/lanes";
 import { processRect } from "../layout/layout";
 import { slotRect } from "../layout/pod-places";
 
@@ -21,17 +21,20 @@ describe("a stroke across the wires", () => {
   it("partitions every pair on opposite sides of a cut in the rail", () => {
     const card = layout.hosts.get("master-2");
     if (!card) throw new Error("no master-2");
-    const y = railY(layout);
-    expect(partitionedBy(controlWires(layout), [card.x - 10, y - 30], [card.x - 10, y + 30])).toEqual([
+    const y = layout.busY.etcd;
+    expect(partitionedBy(controlWires(layout), [card.x + 10, y - 9], [card.x + 10, y + 9])).toEqual([
       ["master-1", "master-2"],
       ["master-1", "master-3"],
     ]);
   });
 
-  it("cuts etcd's band at its edge", () => {
+  it("partitions a member from the others where the rail comes down to it", () => {
     const wires = controlWires(layout);
-    const [x, y] = wires.find(({ kind }) => kind === "rail")!.edges![0]![0]!;
-    expect(partitionedBy(wires, [x + 9, y - 4], [x + 9, y + 4])).toContainEqual(["master-1", "master-2"]);
+    const [x, y] = wires.find(({ id }) => id === "rail of master-2")!.points[0]!;
+    expect(partitionedBy(wires, [x - 9, y - 9], [x + 9, y - 9])).toEqual([
+      ["master-2", "master-1"],
+      ["master-2", "master-3"],
+    ]);
   });
 
   it("partitions nothing if it crosses no wire", () =>

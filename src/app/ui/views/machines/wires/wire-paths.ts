@@ -1,20 +1,9 @@
 /** Pure geometry of the wires, and of which hosts a stroke across them partitions. */
 import type { PodView } from "../../../../worker/protocol/protocol";
-import { uplink, uplinkNames } from "../layout/card-lines";
-import {
-  bottom,
-  centreX,
-  centreY,
-  expandRect,
-  line,
-  right,
-  svgPath,
-  type Point,
-  type Rect,
-} from "../../shared/kit/geometry";
-import { belowPod, cardOf, cloudLane, controlLane, dataLane } from "../layout/lanes";
-import { processRect, type StageLayout } from "../layout/layout";
-import { BAND_OUTSET } from "../layout/master-plans";
+import { bottom, centreX, centreY, line, right, svgPath, type Point } from "../../shared/kit/geometry";
+import { towards } from "../../shared/kit/polyline";
+import { belowPod, cardOf, cloudLane, controlLane, dataLane, etcdLane } from "../layout/lanes";
+import type { StageLayout } from "../layout/layout";
 import type { StageGeometry } from "./routes";
 import { PROVIDER_CARD } from "../layout/control-plane-plans";
 
@@ -22,15 +11,13 @@ type Pair = readonly [string, string];
 
 export interface Wire {
   readonly id: string;
-  /** `rail`: etcd's band, from one member to the next. `endpoint`: from a Service to a pod. */
+  /** `rail`: a piece of etcd's wire. `endpoint`: from a Service to a pod. */
   readonly kind: "api" | "rail" | "users" | "endpoint";
   readonly source: string;
   readonly target: string;
   readonly points: readonly Point[];
   /** The drawing, if it differs from the line through `points`. */
   readonly path?: string;
-  /** Further lines of the drawing, which a stroke can cut too. */
-  readonly edges?: readonly (readonly Point[])[];
   /** Host pairs that a stroke across `points` partitions; "*" means all hosts. */
   readonly parts?: readonly Pair[];
   /** UIDs of the target pods. */
@@ -39,61 +26,47 @@ export interface Wire {
 
 const BALANCER = "load-balancer";
 
-const BAND_RADIUS = 10;
+/** The radius of a wire's bends. */
+export const BEND_RADIUS = 10;
 
-/** The upper and lower edge of the band from one member to the next. It is closed around the first and the last. */
-function bandPath(a: Rect, b: Rect, isFirst: boolean, isLast: boolean): string {
-  const [top, low] = [a.y, bottom(a)];
-  const [from, to] = [isFirst ? a.x + BAND_RADIUS : centreX(a), isLast ? right(b) - BAND_RADIUS : centreX(b)];
-  const cap = (x: number, edge: number): string =>
-    `M${x},${top}Q${edge},${top} ${edge},${top + BAND_RADIUS}L${edge},${low - BAND_RADIUS}Q${edge},${low} ${x},${low}`;
-  const edges = `M${from},${top}L${to},${top}M${from},${low}L${to},${low}`;
-  return edges + (isFirst ? cap(from, a.x) : "") + (isLast ? cap(to, right(b)) : "");
-}
-
+/** etcd's wire: a piece down to each member, and one between each two neighbours. Each member talks to all. */
 function rails(layout: StageLayout): Wire[] {
   const { masters } = layout;
-  return masters.slice(1).flatMap((target, at) => {
-    const source = masters[at] ?? "";
-    const [a, b] = [source, target].flatMap((id) => processRect(layout, id, "etcd") ?? []);
-    if (!a || !b) return [];
-    // Each member talks to all, so a cut partitions every pair on opposite sides.
-    const parts = masters
-      .slice(0, at + 1)
-      .flatMap((one) => masters.slice(at + 1).map((other): Pair => [one, other]));
-    const around = (member: Rect): Rect => expandRect(member, BAND_OUTSET, BAND_OUTSET, BAND_OUTSET);
-    const path = bandPath(around(a), around(b), at === 0, at === masters.length - 2);
-    const points = line([right(a), centreY(a)], centreY(a), b.x).slice(1);
-    const edges = [around(a).y, bottom(around(a))].map((y): Point[] => [
-      [centreX(a), y],
-      [centreX(b), y],
-    ]);
-    return { id: `rail ${target}`, kind: "rail", source, target, points, path, edges, parts };
+  const pairs = (ones: readonly string[], others: readonly string[]): Pair[] =>
+    ones.flatMap((one) => others.flatMap((other): Pair[] => (one === other ? [] : [[one, other]])));
+  const ends = masters.flatMap((id, at) => {
+    const [member, top] = etcdLane(layout, id, id);
+    if (!member || !top || masters.length < 2) return [];
+    // At both ends of the wire, the piece between the members draws the bend.
+    const isOuter = at === 0 || at === masters.length - 1;
+    return { id, member, top, joint: towards(top, member, isOuter ? BEND_RADIUS : 0) };
   });
-}
-
-/** The components of a card that have a wire to the load balancer. A card with icons has one for all. */
-export function wiredNames({ plans, masters }: StageLayout, id: string): readonly string[] {
-  const plan = plans.get(id);
-  const names = plan && !masters.includes(id) ? uplinkNames(plan).filter((name) => uplink(plan, name)) : [];
-  return names.length > 0 ? names : [""];
+  return ends.flatMap(({ id, member, top, joint }, at): Wire[] => {
+    const wire = { kind: "rail", source: id, target: id } as const;
+    const own = { ...wire, id: `rail of ${id}`, points: [member, joint], parts: pairs([id], masters) };
+    const before = ends[at - 1];
+    if (!before) return [own];
+    const points = [before.joint, before.top, top, joint];
+    const parts = pairs(masters.slice(0, at), masters.slice(at));
+    return [own, { ...wire, id: `rail to ${id}`, source: before.id, points, parts }];
+  });
 }
 
 /** The wires of the control plane, from the edge of each card. */
 export function controlWires(layout: StageLayout): Wire[] {
   const { masters, workers } = layout;
   const shared: Wire[] = [];
-  const own = ["workstation", ...masters, ...workers].flatMap((target) =>
-    wiredNames(layout, target).flatMap((name): Wire | [] => {
-      const [port, next, ...rest] = controlLane(layout, target, name);
-      if (!port || !next) return [];
-      const wire = { kind: "api", source: BALANCER, target } as const;
-      shared.push({ ...wire, id: `to ${target} ${name}`, points: [next, ...rest] });
-      const isGroup = layout.racks.has(target) || target === PROVIDER_CARD;
-      const parts: Pair[] = isGroup ? [] : [masters.includes(target) ? [BALANCER, target] : [target, "*"]];
-      return { ...wire, id: `wire ${target} ${name}`, points: [port, next], parts };
-    }),
-  );
+  const own = ["workstation", ...masters, ...workers].flatMap((target): Wire | [] => {
+    const [port, next, ...rest] = controlLane(layout, target);
+    if (!port || !next) return [];
+    const wire = { kind: "api", source: BALANCER, target } as const;
+    // The shared wire begins before the bend, which it draws.
+    const joint = towards(next, port, target === "workstation" ? 0 : BEND_RADIUS - 2);
+    shared.push({ ...wire, id: `to ${target}`, points: [joint, next, ...rest] });
+    const isGroup = layout.racks.has(target) || target === PROVIDER_CARD;
+    const parts: Pair[] = isGroup ? [] : [masters.includes(target) ? [BALANCER, target] : [target, "*"]];
+    return { ...wire, id: `wire ${target}`, points: [port, next], path: svgPath([port, joint]), parts };
+  });
   return [...shared, ...own, ...rails(layout)];
 }
 
@@ -130,7 +103,7 @@ export function cloudWire(layout: StageLayout, leader: string): Wire | undefined
   return { id: "wire cloud", kind: "api", source, target: "cloud", points, path, parts: [["cloud", "*"]] };
 }
 
-const MAX_NEIGHBOUR_GAP = 40;
+const MAX_NEIGHBOUR_GAP = 80;
 
 type Endpoint = Pick<PodView, "uid" | "node" | "slot">;
 
@@ -177,8 +150,8 @@ export const crosses = (a: Point, b: Point, c: Point, d: Point): boolean =>
 
 /** The host pairs that a stroke from `a` to `b` partitions. */
 export function partitionedBy(wires: readonly Wire[], a: Point, b: Point): readonly Pair[] {
-  const isCrossed = ({ points, edges = [] }: Wire): boolean =>
-    [points, ...edges].some((one) => one.slice(1).some((to, at) => crosses(a, b, one[at] ?? to, to)));
+  const isCrossed = ({ points }: Wire): boolean =>
+    points.slice(1).some((to, at) => crosses(a, b, points[at] ?? to, to));
   const pairs = wires.filter(isCrossed).flatMap(({ parts = [] }) => parts);
   return [...new Map(pairs.map((pair) => [pair.join(), pair])).values()];
 }

@@ -4,7 +4,7 @@ import { bottom, centreX, centreY, right, type Point, type Rect } from "./geomet
 const distance = ([x0, y0]: Point, [x1, y1]: Point): number => Math.hypot(x1 - x0, y1 - y0);
 
 /** The point that lies `length` from one point towards another, and not beyond it. */
-function towards(from: Point, to: Point, length: number): Point {
+export function towards(from: Point, to: Point, length: number): Point {
   const share = Math.min(1, length / (distance(from, to) || 1));
   return [from[0] + (to[0] - from[0]) * share, from[1] + (to[1] - from[1]) * share];
 }

@@ -4,7 +4,9 @@ import { Fragment, type ReactNode } from "react";
 import { text } from "../../../../i18n/text";
 import type { Meter } from "./model";
 
-export function QuorumMeter({ counts, have, need, total, result }: Meter): ReactNode {
+/** @param isBrief says only how many are needed while all members respond */
+export function QuorumMeter(props: Meter & { readonly isBrief?: boolean }): ReactNode {
+  const { counts, have, need, total, result, isBrief } = props;
   const words = text.masters;
   const isGood = result === "accepted" || result === "elected" || result === "quorum";
   const Sign = isGood ? Check : X;
@@ -14,17 +16,28 @@ export function QuorumMeter({ counts, have, need, total, result }: Meter): React
         {Array.from({ length: total }, (_, at) => (
           <Fragment key={at}>
             <i data-ticked={at < have || undefined}>{at < have && <Check size="1.05em" strokeWidth={3} />}</i>
-            {at === need - 1 && <hr />}
+            {at === need - 1 && !isBrief && <hr />}
           </Fragment>
         ))}
       </span>
-      <p>
-        <span>
-          <b>{words.count(have, total)}</b>{" "}
-          <span className="masters-counted">{words.counted[counts](have)}</span>
-        </span>{" "}
-        <span className="masters-needed">{words.needed(need)}</span>
-      </p>
+      {isBrief ? (
+        <p>
+          {counts === "members" && have === total ? (
+            words.brief.needed(need, total)
+          ) : (
+            <>
+              <b>{words.brief[counts === "members" ? "up" : "votes"](have, total)}</b>, {words.brief.needs(need)}
+            </>
+          )}
+        </p>
+      ) : (
+        <p>
+          <span>
+            <b>{words.count(have, total)}</b> {words.counted[counts](have)}
+          </span>{" "}
+          <span>{words.needed(need)}</span>
+        </p>
+      )}
       <b className="masters-result" data-etcd-result={result} data-good={isGood || undefined}>
         {result !== "pending" && <Sign size="1em" strokeWidth={3} aria-hidden />}
         {words.results[result]}
