@@ -16,11 +16,12 @@ export const legend: LegendMessages = {
     figures: "Zahlen",
   },
   signs: {
-    ready: "Ready. Rand: Er steht in etcd. Füllung: Er läuft auf der Maschine.",
+    ready:
+      "Gefüllt: bereit. Ein Pod zeigt das Tag seines Images. In jedem anderen Zustand ist er gestrichelt.",
     "not-ready": "Läuft, ist aber nicht bereit für Anfragen",
     creating: "Entsteht",
     pending: "Wartet auf einen Node (Pending)",
-    crash: "Abgestürzt, gescheitert oder ohne Image",
+    crash: "Ein Fehler, mit dem Wort von kubectl, etwa CrashLoopBackOff",
     terminating: "Terminating: Er wird beendet",
     succeeded: "Fertig",
     unknown: "Schraffiert: unbekannt oder verwaist (gelöscht, läuft aber noch)",
@@ -28,7 +29,7 @@ export const legend: LegendMessages = {
     letter: "Pods mit demselben Buchstaben gehören zu einem Workload",
     oldRevision: "„alt“ und spitze Ecken: während eines Rollouts ein Pod einer alten Revision",
     newRevision: "„neu“ oder eine gefüllte Ecke: während eines Rollouts ein Pod der neuen Revision",
-    restarts: "Ein Strich für jeden Neustart, oder ihre Zahl",
+    restarts: "Zahl der Neustarts",
     readyContainers:
       "Einer von zwei Containern ist bereit, wie in der Spalte READY von kubectl. Sidecars zählen mit.",
     backoff: "Back-off: die Zeit, bis das Kubelet erneut einen Container startet oder sein Image lädt",
@@ -36,9 +37,10 @@ export const legend: LegendMessages = {
     left: "Hier war eben noch ein Pod",
     bar: "Viele Pods: ein Balken mit einem Teil für jeden Zustand",
     volume: "Ein Volume. Mit Schloss kann es seinen Node nicht verlassen.",
-    crown: "Der Leader unter den Teilen dieses Namens",
-    active: "Eine ausgefüllte Komponente läuft und ist aktiv",
-    standby: "Ein nur umrandeter Teil ist im Standby: Er kann den Leader ablösen",
+    crown: "Der Leader von etcd oder unter den Instanzen einer Komponente",
+    active:
+      "Eine ausgefüllte Komponente läuft und ist aktiv. Wähle einen Master, um kubelet und containerd zu sehen.",
+    standby: "Ein Symbol ohne Namen ist im Standby: Es kann die führende Instanz ablösen",
     slot: "Ein leerer Platz: Dieser Teil ist nicht gestartet. Start oder ▶ startet ihn.",
     starting: "Dieser Teil startet oder stoppt gerade",
     stopped: "Dieser Teil läuft nicht: Er ist gestoppt, abgestürzt oder ohne Strom",
@@ -53,10 +55,9 @@ export const legend: LegendMessages = {
     rules:
       "Die Netzwerkregeln des Nodes. Anfragen an einen Service durchlaufen sie; kube-proxy schreibt sie nur. " +
       "Sichtbar, wenn die Maschine gewählt ist, eine Anfrage verfolgt wird oder sie nicht mehr aktualisiert werden.",
-    fold: "Öffnet kubelet, kube-proxy und containerd eines Masters. Am Handy: Tippe auf die Maschine.",
     uninitialized: "Für Pods gesperrt, bis der Cloud-Controller den Node eingerichtet hat",
-    cordon: "Gesperrt (Cordon) für neue Pods",
-    off: "Netzschalter: Ein Klick schaltet die Maschine aus, der nächste wieder ein. Ohne Strom ist sie schraffiert.",
+    cordon: "Gesperrt (Cordon) für neue Pods. Nach einem Drain sind auch seine Pods fort.",
+    off: "Netzschalter: Ein Klick schaltet die Maschine aus, der nächste wieder ein. Ohne Strom ist sie rot.",
     reportedReady: "Die Maschine steht still oder ist getrennt, aber ihr Node ist noch als Ready gemeldet",
     slowDisk: "Eine langsame Disk",
     meter:
@@ -66,6 +67,8 @@ export const legend: LegendMessages = {
     label: "Ein Label des Nodes. Pods können Nodes danach auswählen.",
     rejection: "Der Grund, aus dem der Scheduler den gewählten Pod nicht auf diesen Node legt",
     rail: "Der etcd-Cluster: Jedes Mitglied spricht mit allen anderen",
+    quorum:
+      "Ein Haken für jedes etcd-Mitglied, das antwortet oder abstimmt. Schreiben braucht mehr als die Hälfte.",
     hop: "Die Schritte dessen, was der Satz erzählt, der Reihe nach",
     refused: "Am API-Server: Er hat die Anfrage abgelehnt",
     cut: "Das Netzwerk ist getrennt. Ein Klick verbindet es.",

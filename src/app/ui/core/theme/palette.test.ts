@@ -67,6 +67,11 @@ describe.each(THEMES)("the $name theme", ({ rules, apart: minDistance, words, ou
     expect(close.filter((pair) => !CLOSE_IN_TRITAN.has(pair))).toEqual([]);
   });
 
+  it.each(["wire", "pull", "ready", "bad-text"])("gives a wire in %s a contrast of 3:1", (wire) => {
+    for (const surface of ["bg", "card"])
+      expect(contrast(colour(wire), colour(surface)), surface).toBeGreaterThanOrEqual(3);
+  });
+
   it.each(TEXTS)("gives %s text enough contrast on every surface", (text) => {
     for (const surface of SURFACES) {
       expect(contrast(colour(text), colour(surface)), surface).toBeGreaterThanOrEqual(words);

@@ -14,6 +14,7 @@ const SYMBOLS: Readonly<Record<string, keyof LegendMessages["signs"]>> = {
   ".proc.standby": "standby",
   ".proc.dead": "stopped",
   ".etcd-value": "etcdValue",
+  ".masters-ticks": "quorum",
   ".host-timer": "countdown",
   ".node-rules": "rules",
   ".cordoned": "cordon",
@@ -25,9 +26,9 @@ const SYMBOLS: Readonly<Record<string, keyof LegendMessages["signs"]>> = {
   ".stack": "bar",
 };
 /** Symbols that are named by their `title`. */
-const TITLED = `.fold, .fault-sign, .slow-disk, .proc.frozen, .meter, .rack-cell,
+const TITLED = `.fault-sign, .slow-disk, .proc.frozen, .meter, .rack-cell,
   .node-chips > *,
-  [data-form="signs"] > .proc, .pod:not([data-level="card"]), [data-entity^="link:"], [data-entity^="volume:"]`;
+  .proc[data-fit="icon"], [data-form="signs"] > .proc, .pod:not([data-level="card"]), [data-entity^="link:"], [data-entity^="volume:"]`;
 const ANY_SYMBOL = [...Object.keys(SYMBOLS), TITLED].join();
 const TOOLTIP_ID = "symbol-tooltip";
 /** Interval for noticing that a symbol has moved or disappeared. */

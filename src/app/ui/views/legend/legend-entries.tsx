@@ -12,6 +12,7 @@ import { text } from "../../../i18n/text";
 import type { PodRevision } from "../../../../scene/model/pods";
 import { Arrow } from "../shared/kit/arrow";
 import { LINE_MEANINGS, type LineMeaning, type LineState } from "../shared/kit/line-styles";
+import { Restarts } from "../shared/kit/pod";
 import { NO_ENTRY, SHAPE_SIGNS, sign } from "./shape-signs";
 
 const pod = (look: PodIconName, fill: string): ReactNode => (
@@ -27,7 +28,9 @@ const pod = (look: PodIconName, fill: string): ReactNode => (
 );
 
 const revision = (which: PodRevision): ReactNode => (
-  <span className="pod size-6" data-level="square" data-look="ready" data-fill="full" data-revision={which} />
+  <span className="pod size-6" data-level="square" data-look="ready" data-fill="full" data-revision={which}>
+    {which === "new" && <i className="pod-corner" />}
+  </span>
 );
 
 const line = (meaning: LineMeaning, state?: LineState): ReactNode => (
@@ -68,15 +71,7 @@ const pods = (signs: LegendMessages["signs"]): Entry[] => [
   ],
   [signs.oldRevision, revision("old")],
   [signs.newRevision, revision("new")],
-  [
-    signs.restarts,
-    <span key="restarts" className="pod size-6" data-look="ready">
-      <span className="ticks">
-        <i />
-        <i />
-      </span>
-    </span>,
-  ],
+  [signs.restarts, <Restarts key="restarts" count={2} />],
   [signs.readyContainers, <b key="ready">1/2</b>],
   [
     signs.backoff,
@@ -104,7 +99,12 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
     </span>,
   ],
   [signs.active, <span key="active" className="h-5 w-9 rounded border border-line2 bg-card2" />],
-  [signs.standby, <span key="standby" className="h-5 w-9 rounded border border-line2" />],
+  [
+    signs.standby,
+    <span key="standby" className="rounded-md border border-line2 p-0.5 text-mut">
+      <ComponentIcon name="kube-scheduler" />
+    </span>,
+  ],
   [signs.slot, <span key="slot" className="h-5 w-9 rounded border-2 border-dotted border-(--pull)" />],
   [signs.starting, <span key="starting" className="launching h-5 w-9 rounded" />],
   [
@@ -128,7 +128,6 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
   ],
   [signs.countdown, sign(<path d="M8 2a6 6 0 1 1-6 6" stroke="var(--gold)" strokeWidth="3" />)],
   [signs.rules, <ComponentIcon key="rules" name="rules" />],
-  [signs.fold, sign(<path d="M0 8h4m2 0h4m2 0h4" stroke="var(--mut)" strokeWidth="4" />)],
   [signs.uninitialized, <Ban key="uninitialized" size={16} />],
   [signs.cordon, <Lock key="cordon" size={16} />],
   [
@@ -184,7 +183,15 @@ const lines = ({ signs, meanings, lineStates }: LegendMessages): Entry[] => [
     lineStates[state],
     line("request", state),
   ]),
-  [signs.rail, <span key="rail" className="h-3.5 w-9 rounded-md border-2 border-(--pull)/75" />],
+  [signs.rail, <span key="rail" className="h-3.5 w-9 rounded-t-md border-2 border-b-0 border-pull" />],
+  [
+    signs.quorum,
+    <span key="quorum" className="masters-ticks [--tick:0.9em]">
+      <i data-ticked />
+      <i data-ticked />
+      <i />
+    </span>,
+  ],
   [
     signs.hop,
     <b key="hop" className="size-5 rounded-full bg-gold text-center leading-5 text-bg">

@@ -55,20 +55,7 @@ export function useLayout({ w, h, zoom, isNear, hasStatus }: StageArea): StageLa
       masterCards,
     };
     return isOnSlide ? slideLayout(input) : stageLayout(input);
-  }, [
-    w,
-    h,
-    zoom,
-    isNear,
-    hasStatus,
-    masters,
-    workers,
-    cloud,
-    config,
-    podsOnMasters,
-    masterCards,
-    isOnSlide,
-  ]);
+  }, [w, h, zoom, isNear, hasStatus, masters, workers, cloud, config, podsOnMasters, masterCards, isOnSlide]);
   return useCardExtras(layout);
 }
 

@@ -9,7 +9,9 @@ import { HostTimer } from "./host-timer";
 
 /** A narrow worker has no room for the outage beside its name, and its pods may fill the lower corner. */
 export const hasOutageInNotice = ({ kind }: HostView, { tray, covered, notice, form }: CardPlan): boolean =>
-  kind === "worker" && tray !== undefined && (covered ?? (form === "signs" ? notice : undefined)) !== undefined;
+  kind === "worker" &&
+  tray !== undefined &&
+  (covered ?? (form === "signs" ? notice : undefined)) !== undefined;
 
 /** The minimum widths of a line for the whole sentence, and for the countdown's whole words. */
 const WIDTH = { sentence: 215, countdown: 150 };

@@ -40,7 +40,11 @@ export function HostTimer({
   if (!timer) return null;
   const words = (isBrief ? text.stage.briefTimers : text.stage)[timer === grace ? "notReadyIn" : "eviction"];
   return (
-    <span className="host-timer" data-brief={isBrief || undefined} data-countdown={timer === grace ? "not-ready" : "eviction"}>
+    <span
+      className="host-timer"
+      data-brief={isBrief || undefined}
+      data-countdown={timer === grace ? "not-ready" : "eviction"}
+    >
       <TimerRing start={timer.start} end={timer.end} words={words} />
     </span>
   );

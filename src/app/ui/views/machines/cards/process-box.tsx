@@ -70,7 +70,8 @@ export const ProcessBox = memo(function ProcessBox({
   const { w = 0, h = 0 } = rect ?? {};
   const fit = rect && fitOf(process.name, form, rect);
   const transition = (dead || process.alive) && !learner ? transitionText(process) : "";
-  const isNarrow = rect !== undefined && (fit === "hub" ? h < HUB.threeLines : fit !== "member" && w < STATE_WIDTH);
+  const isNarrow =
+    rect !== undefined && (fit === "hub" ? h < HUB.threeLines : fit !== "member" && w < STATE_WIDTH);
   // All components of a joining master are starting, and its card says so.
   const isJoining = useCluster((state) => sceneOf(state)?.hosts[process.host]?.operation === "add");
   const isEtcd = process.name === "etcd" && rect !== undefined;
@@ -80,7 +81,8 @@ export const ProcessBox = memo(function ProcessBox({
     fit === "member" ? h >= MEMBER_HEIGHT.threeLines * size : fit !== "icon" && w >= MEMBER_LINE.role;
   const hasRole = state && !isSummary && !transition && fitsRole;
   // On the map, the name of a leading component is its sign, since the others are icons.
-  const hasCrown = (isEtcd || !rect) && !hasRole && !isSummary && !dead && !transition && process.role === "leading";
+  const hasCrown =
+    (isEtcd || !rect) && !hasRole && !isSummary && !dead && !transition && process.role === "leading";
   const isSlot = dead && process.stopped === true;
   const spare = w / textScaleOf(form) - WIDTH.cloudName;
   const hasLongName = !isSlot && !transition && process.name === "cloud-controller-manager" && spare >= 0;

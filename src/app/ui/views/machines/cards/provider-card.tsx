@@ -16,28 +16,12 @@ import { isStopped } from "./process-attributes";
 import { ProcessBox } from "./process-box";
 import { FigurePictureContext } from "../../shared/figure-picture";
 
-function ProviderPart({
-  name,
-  plan,
-}: {
-  readonly name: string;
-  readonly plan: CardPlan | undefined;
-}): ReactNode {
+function ProviderPart({ name, plan }: { readonly name: string; readonly plan: CardPlan }): ReactNode {
   const process = useInstance(name);
-  return (
-    process && (
-      <ProcessBox
-        process={process}
-        rect={plan?.parts.get(name)}
-        form="names"
-        isSummary
-      />
-    )
-  );
+  return process && <ProcessBox process={process} rect={plan.parts.get(name)} form="names" isSummary />;
 }
 
-/** Without a plan, the components flow in a grid, as on a phone. */
-export function ProviderCard({ plan }: { readonly plan?: CardPlan }): ReactNode {
+export function ProviderCard({ plan }: { readonly plan: CardPlan }): ReactNode {
   const truth = useTruth();
   const hasCloudLeader = useCloudLeader() !== undefined;
   const running = useCluster(
@@ -47,11 +31,11 @@ export function ProviderCard({ plan }: { readonly plan?: CardPlan }): ReactNode 
     }),
   );
   return (
-    <section className={plan ? "card machine" : "parts"} aria-label={text.stage.controlPlane} data-provider>
+    <section className="card machine" aria-label={text.stage.controlPlane} data-provider>
       {MASTER_PARTS.map((name) => (
         <ProviderPart key={name} name={name} plan={plan} />
       ))}
-      {plan && <CardLines plan={plan} running={running} leadsCloud={hasCloudLeader} />}
+      <CardLines plan={plan} running={running} leadsCloud={hasCloudLeader} />
     </section>
   );
 }

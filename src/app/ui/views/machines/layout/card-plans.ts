@@ -135,7 +135,10 @@ export const MIN_LINE_LENGTH = 12;
 /** The kubelet and kube-proxy between two heights. In a column, the kubelet is the one next to containerd. */
 export function workerParts(w: number, top: number, h: number): Parts {
   const area = rect(PAD, top, w - 2 * PAD, h);
-  const channel = Math.min(CHANNEL.max, Math.max(CHANNEL.min, 2 * Math.round(((w - WIDE) * CHANNEL.perWidth) / 2)));
+  const channel = Math.min(
+    CHANNEL.max,
+    Math.max(CHANNEL.min, 2 * Math.round(((w - WIDE) * CHANNEL.perWidth) / 2)),
+  );
   if (w >= TWO_COLUMN_WIDTH) return nodePartsInRow(area, channel);
   const proxy = { ...area, w: area.w - COLUMN.lane, h: (h - COLUMN.gap) / 2 };
   return [

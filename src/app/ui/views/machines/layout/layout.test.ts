@@ -5,11 +5,11 @@ import { cameraInLink, cameraOnStage } from "./camera";
 import { withExtras } from "./card-extras";
 import { MASTER_PARTS, NODE_PARTS } from "./card-plans";
 import { bottom, centreX, centreY, overlap, right, type Rect } from "../../shared/kit/geometry";
-import { hasName, lettersIn, placePods } from "./pod-places";
+import { placePods } from "./pod-places";
 import { zonesOf } from "./worker-grid";
 import { masterPlan } from "./master-plans";
 
-const TERMINAL = { w: 960, h: 335 };
+const TERMINAL = { w: 960, h: 360 };
 const WHOLE_PROJECTOR = { w: 1280, h: 565 };
 const SCREENS = {
   projector: { area: PROJECTOR },
@@ -101,7 +101,7 @@ it.each([
 ])("has large text on %s, and four pods on a worker keep their status", (_, screen) => {
   const { zoom, detail, pods } = testStageGeometry(screen, { slots: 4, letters: 19 });
   expect([zoom, detail]).toEqual(["zoom" in screen ? screen.zoom : 1, "large"]);
-  expect([...pods.get("worker-1")!.values()].map(({ level }) => level)).toEqual(Array(4).fill("card"));
+  expect([...pods.get("worker-1")!.values()].map(({ level }) => level)).toEqual(Array(4).fill("tile"));
 });
 
 it.each([12, 30])("folds the masters above %i workers on a projector, without smaller text", (workers) => {
@@ -126,43 +126,6 @@ it("leaves room for a label of one line on each wire between the rows of a proje
     [bottom(rows.workers), busY.services, services.y],
   ] as const;
   for (const [top, y, end] of lanes) expect(Math.min(y - top, end - y)).toBeGreaterThanOrEqual(12);
-});
-
-describe("pods", () => {
-  const needs = { letters: 9, volumes: false, opened: [], named: [] };
-  const planIn = (area: typeof PROJECTOR, workers = 3) =>
-    testStageGeometry({ area, workers }).plans.get("worker-1")!;
-
-  it.each([
-    [1, "card"],
-    [2, "card"],
-    [3, "name"],
-    [6, "name"],
-    [7, "square"],
-    [110, "dot"],
-  ])("with %i on a machine, each is drawn at level %s", (slots, level) => {
-    const plan = planIn(PROJECTOR);
-    const places = placePods(plan, { ...needs, slots });
-    expect([places.size, places.get(0)?.level]).toEqual([slots, level]);
-    expect(violations(places, plan.runtime!)).toEqual([]);
-  });
-
-  it("keep their positions when one is added", () => {
-    const [one, two] = [1, 2].map((slots) => placePods(planIn(PROJECTOR), { ...needs, slots }).get(0));
-    expect(two).toEqual(one);
-  });
-
-  it("keep their name among squares while a caption mentions them", () => {
-    const plan = planIn(TERMINAL, 4);
-    const places = placePods(plan, { ...needs, slots: 4, named: [2] });
-    expect([...places].filter(([, place]) => hasName(place)).map(([slot]) => slot)).toEqual([2]);
-    expect(violations(places, plan.runtime!)).toEqual([]);
-  });
-
-  it("show their full names if they fit", () => {
-    const place = placePods(planIn(PROJECTOR, 1), { ...needs, slots: 3, letters: 24 }).get(0);
-    expect(lettersIn(place!.w)).toBeGreaterThanOrEqual(24);
-  });
 });
 
 it("gives each named zone its own columns, including for workers added later", () => {

@@ -139,7 +139,8 @@ function placeMasters(
   const bare = podsOnMasters
     ? narrowMasterPlan(w, detail, cloud)
     : masterPlan(w, detail, cloud, isFolded && masterCards !== "provider");
-  const hasTitleRow = masters.length > 1 && w < TITLE_ROW[masterCards === "shared" ? "sharedWidth" : "cardWidth"];
+  const hasTitleRow =
+    masters.length > 1 && w < TITLE_ROW[masterCards === "shared" ? "sharedWidth" : "cardWidth"];
   const top = minTop + (hasTitleRow ? TITLE_ROW.height : 0);
   const free = band.h - top - bare.h - below;
   const share =
@@ -200,12 +201,21 @@ function tryLayout(
   const workersTitle = isMastersOnly(input) ? 0 : spacing.workersTitle;
   const between = spacing.aboveBand + spacing.band + workersTitle;
   const under = spacing.aboveServices + spacing.services + 2 + named;
-  const placed = placeMasters(input, mastersBand(input, band), [detail, workerMode !== "card"], [spacing.title, between + under]);
+  const placed = placeMasters(
+    input,
+    mastersBand(input, band),
+    [detail, workerMode !== "card"],
+    [spacing.title, between + under],
+  );
   const { plan, row } = placed;
   const area = { ...band, y: bottom(row) + between, h: size.h - bottom(row) - between - under };
   const planFor = { card: workerPlan, small: smallPlan, rack: rackPlan }[workerMode];
   const withoutWorkers = isMastersOnly(input) && area.h === 0 ? () => plan : (card: Size) => smallPlan(card);
-  const grid = workerGrid(zones, area, countOf(input) === 0 ? withoutWorkers : (card) => planFor(card, detail));
+  const grid = workerGrid(
+    zones,
+    area,
+    countOf(input) === 0 ? withoutWorkers : (card) => planFor(card, detail),
+  );
   const minWidth =
     MIN_CARD_WIDTH[input.masterCards === "provider" ? "provider" : detail === "large" ? detail : "master"];
   if (!grid || plan.w < minWidth || band.w < (detail === "large" ? LARGE_BAND_WIDTH : MIN_BAND_WIDTH))

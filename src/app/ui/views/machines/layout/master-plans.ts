@@ -16,7 +16,11 @@ const etcdPortOf = (w: number): number => w - Math.round(clamp(w * ETCD_LINE.sha
 /** The lines to the load balancer and to the cloud provider leave the middle of their components. */
 export function portsOf(parts: CardPlan["parts"], w: number): NonNullable<CardPlan["ports"]> {
   const middleOf = (name: string): number => Math.round(centreX(parts.get(name) ?? rect(0, 0, 0, 0)));
-  return { api: middleOf("kube-apiserver"), cloud: middleOf("cloud-controller-manager"), etcd: etcdPortOf(w) };
+  return {
+    api: middleOf("kube-apiserver"),
+    cloud: middleOf("cloud-controller-manager"),
+    etcd: etcdPortOf(w),
+  };
 }
 
 /** The minimum card widths for each feature. In a narrower stack, the API server has its name upright. */
@@ -72,7 +76,9 @@ function rowPlan(w: number, form: CardPlan["form"], detail: Detail, cloud: boole
   const card = masterCard(w, bottom(etcd) + below, head, [
     ["etcd", etcd],
     ["kube-apiserver", server],
-    ...clients.map((name, at) => [name, rect(pad, top + at * (row + gap), server.x - link - pad, row)] as const),
+    ...clients.map(
+      (name, at) => [name, rect(pad, top + at * (row + gap), server.x - link - pad, row)] as const,
+    ),
   ]);
   return { ...card, form, pods: rect(pad, head, card.head.w - pad, free) };
 }
@@ -179,5 +185,7 @@ export function narrowMasterPlan(w: number, detail: Detail, cloud: boolean): Car
 /** A master without user pods. @param isFolded the workers need the height */
 export function masterPlan(w: number, detail: Detail, cloud: boolean, isFolded = false): CardPlan {
   if (isFolded) return w < MIN_WIDTH.strip ? iconsPlan(w, cloud) : stripPlan(w, cloud);
-  return w < MIN_WIDTH.row ? narrowMasterPlan(w, detail, cloud) : rowPlan(w, formOf(w, detail), detail, cloud);
+  return w < MIN_WIDTH.row
+    ? narrowMasterPlan(w, detail, cloud)
+    : rowPlan(w, formOf(w, detail), detail, cloud);
 }

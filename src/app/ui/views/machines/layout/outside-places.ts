@@ -62,10 +62,7 @@ function balancerCentre(band: Rect, ports: readonly number[], max: number): numb
 
 export function placeOutside(bands: Bands): OutsidePlaces {
   const { middle, bottom, cloud, detail, ports } = bands;
-  const widths =
-    WIDTH[
-      middle.w < FULL_BAND_WIDTH ? "short" : detail === "large" ? detail : "full"
-    ];
+  const widths = WIDTH[middle.w < FULL_BAND_WIDTH ? "short" : detail === "large" ? detail : "full"];
   const workstation = { ...middle, w: widths.workstation };
   const provider = { ...middle, x: right(middle) - widths.cloud, w: widths.cloud };
   const end = cloud ? provider.x - WAITING_ROW.gap : right(middle);

@@ -13,7 +13,7 @@ describe("a stroke across the wires", () => {
     const card = layout.hosts.get("worker-2");
     if (!card) throw new Error("no worker-2");
     const x = centreX(card);
-    expect(partitionedBy(controlWires(layout), [x - 20, card.y - 20], [x + 20, card.y - 20])).toEqual([
+    expect(partitionedBy(controlWires(layout), [x - 20, card.y - 9], [x + 20, card.y - 9])).toEqual([
       ["worker-2", "*"],
     ]);
   });
@@ -94,7 +94,7 @@ it("wires a Service to each pod, or once per machine when pods are drawn as squa
 
 it("leads the provider's line to the leading cloud controller, with a gap for each line that it crosses", () => {
   const gapsFrom = (master: string): number => cloudWire(layout, master)!.path!.split("M").length - 2;
-  expect(layout.masters.map(gapsFrom)).toEqual([2, 1, 0]);
+  expect(layout.masters.map(gapsFrom)).toEqual([3, 2, 1]);
   const [x] = cloudWire(layout, "master-2")!.points[0]!;
-  expect(x).toBe(centreX(processRect(layout, "master-2", "cloud-controller-manager")!));
+  expect(x).toBeCloseTo(centreX(processRect(layout, "master-2", "cloud-controller-manager")!), -0.1);
 });

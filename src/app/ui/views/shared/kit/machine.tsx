@@ -21,7 +21,7 @@ interface HostProps {
   readonly host: HostView;
 }
 
-export function HostName({ host }: HostProps): ReactNode {
+function HostName({ host }: HostProps): ReactNode {
   const off = useTruth() && !host.powered;
   const name = useCluster(({ config }) => withShortNames(config)(host.id));
   const [missing, cordon] = [useMissingNode(host), useCordon(host)];
