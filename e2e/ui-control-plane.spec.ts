@@ -38,7 +38,7 @@ test("one machine holds the control plane and the pods, and loses both with its 
   await expect(machine.locator("[data-process]:visible")).toHaveCount(7);
   await expect(machine.locator("[data-api-line]")).toHaveCount(5);
   await expect(page.locator("[data-frame=workers]")).toHaveCount(0);
-  await page.getByRole("button", { name: "Power off master-1" }).click();
+  await page.locator("[data-power=master-1]").click();
   await expect(machine.locator("[data-api-line]")).toHaveCount(0);
   await expect(page.locator(".wire.endpoint.broken")).toHaveCount(3);
 });

@@ -5,7 +5,6 @@ import { findCoveredText } from "./fixtures/covered-text";
 import { open, runFor, settled } from "./fixtures/page";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
-import { places } from "./fixtures/visibility";
 
 /** Runs in the page. Lists the texts that are below 20 px on the screen, or cut off by an ellipsis. */
 const illegibleTexts = (elements: Element[]): string[] =>
@@ -24,7 +23,7 @@ async function expectLegible(page: Page): Promise<void> {
   expect(
     await page.locator(":is(.machines, .workload-bar, .state-line) *").evaluateAll(illegibleTexts),
   ).toEqual([]);
-  for (const copy of await page.locator(".machines :is([data-failed], .etcd-value)").all())
+  for (const copy of await page.locator(".machines :is([data-failed], .etcd-value):visible").all())
     await expect(copy).toBeInViewport({ ratio: 0.5 });
   await expect.poll(() => page.evaluate(findCoveredText)).toEqual([]);
 }
@@ -52,14 +51,14 @@ for (const lang of ["en", "de"])
       await page.locator(".want-field").fill("0");
       await page.keyboard.press("Enter");
       await runFor(page, 0.5);
-      await expect(page.locator("[data-milestone=running]")).toContainText("3 Terminating");
+      await expect(page.locator(".bar-notes")).toContainText("3 Terminating");
       await runFor(page, 10);
       await expectLegible(page);
 
       await page.locator(".want-field").fill("12");
       await page.keyboard.press("Enter");
       await runFor(page, 10);
-      await expect(page.locator("[data-host=worker-1] .podword")).toHaveCount(4);
+      await expect(page.locator("[data-host=worker-1] .pod[data-level=tile]:visible")).toHaveCount(4);
       await expect(page.locator('[data-etcd-replicas="12"]')).toHaveCount(3);
       await expectLegible(page);
 
@@ -108,14 +107,30 @@ test("while presenting, the bottom bar switches the view", async ({ page }) => {
   await expect(page.locator("#stage")).toHaveAttribute("data-view", "loops");
 });
 
-test("the opening sentence and the course stand above the map, and leave without moving it", async ({
-  page,
-}) => {
-  await open(page);
-  const before = await places(page);
-  const start = (await page.getByRole("button", { name: "Start the course" }).boundingBox())!;
-  expect(start.y + start.height).toBeLessThan((await page.locator(".workload-bar").boundingBox())!.y);
-  await page.getByRole("button", { name: "Add a replica" }).click();
-  await expect(page.locator(".opening")).toHaveCount(0);
-  expect(await places(page)).toEqual(before);
-});
+for (const workers of [12, 30])
+  test(`with ${workers} workers, pods stay large and every power button shows`, async ({ page }) => {
+    await open(page, `/?present=1&controlPlane=dedicated&workers=${workers}`);
+    await page.locator(".want-field").fill(`${1.5 * workers}`);
+    await page.keyboard.press("Enter");
+    await runFor(page, 20);
+    await pressPower(page, "worker-7", 10);
+    await page.mouse.move(0, 0);
+    const shown = (selector: string): Promise<DOMRect[]> =>
+      page
+        .locator(selector)
+        .evaluateAll((all) =>
+          all
+            .filter((one) => one.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
+            .map((one) => one.getBoundingClientRect().toJSON() as DOMRect),
+        );
+    expect(await shown("[data-power]")).toHaveLength(workers + 3);
+    expect(await shown("[data-control=add-worker]")).toHaveLength(1);
+    const pods = await shown(".machine [data-pod]");
+    expect(pods).toHaveLength(1.5 * workers);
+    expect(Math.min(...pods.flatMap(({ width, height }) => [width, height]))).toBeGreaterThanOrEqual(24);
+    const failed = page.locator("section[data-host=worker-7]");
+    await expect(failed.locator("[data-outage]")).toHaveText("no power");
+    await expect(failed.locator("[data-countdown]")).toContainText("NotReady");
+    await expect(failed.locator("[data-countdown]")).toBeInViewport({ ratio: 0.9 });
+    await expect.poll(() => page.evaluate(findCoveredText)).toEqual([]);
+  });

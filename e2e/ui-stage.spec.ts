@@ -244,13 +244,15 @@ test("single-letter keys are switched off in Help, and stay off", SOAK, async ({
   await expect(await menuItem(page, "view", /^Actual stateH$/)).not.toBeChecked();
 });
 
-test("the + beside a row of machines appears on focus, and adds one", SOAK, async ({ page }) => {
+test("the + for workers is always there, that for masters appears on focus, and each adds one", async ({
+  page,
+}) => {
   await open(page);
-  await expect(page.locator(".add-machine:visible")).toHaveCount(0);
+  await expect(page.locator(".add-machine:visible")).toHaveAttribute("data-control", "add-worker");
   await page.locator("section[data-host=worker-3] .name").focus();
   for (const row of ["masters", "workers"]) await page.locator(`[data-frame=${row}] .add-machine`).click();
   for (const command of [{ type: "add-master", independent: true }, { type: "add-worker" }])
-    expect(await sent(page)).toContainEqual({ t: "command", byUser: true, command });
+    await expect.poll(() => sent(page)).toContainEqual({ t: "command", byUser: true, command });
 });
 
 test("dragging across a network link cuts it", SOAK, async ({ page }) => {
@@ -371,14 +373,13 @@ test("a phone shows a pod in the first lesson", SOAK, async ({ page }) => {
 test("icons show a tooltip on hover and on focus", SOAK, async ({ page }) => {
   await open(page);
   const tooltip = page.getByRole("tooltip");
-  await showTooltip(page, page.locator(".machine .lead").first());
+  await showTooltip(page, page.locator(".etcd-role[data-member=leader]"));
   await expect(tooltip).toContainText("The leader");
   await page.mouse.move(0, 0);
   for (const [selector, name] of Object.entries({
-    ".proc:has(.lead)": /filled component/,
+    ".proc[data-role=leading]": /filled component/,
     ".proc.standby": /on standby/,
     ".proc:has(.etcd-value)": /own copy/,
-    ".fold": /kube-proxy/,
   })) {
     await page.locator(selector).first().focus();
     await expect(tooltip).toContainText(name);

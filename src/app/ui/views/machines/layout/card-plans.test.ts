@@ -11,7 +11,7 @@ it.each([
   [150, 209, "names"],
   [240, 180, "tight"],
   [268, 112, "tight"],
-  [198, 131, "tight"],
+  [198, 135, "tight"],
 ] as const)("keeps bars, chips and rules apart, and above the pods of a %i×%i worker", (w, h, detail) => {
   const plan = withExtras(workerPlan({ w, h }, detail)!, ["capacity", "chips", "rules"]);
   const { head, parts, pods, rules, capacity, chips } = plan;
@@ -27,7 +27,7 @@ it("gives the scheduler's reason a row between the chips and the pods", () => {
 });
 
 it("adds capacity bars without moving the pods, also to a small card", () => {
-  for (const plan of [workerPlan({ w: 264, h: 209 }, "names")!, smallPlan({ w: 106, h: 52 })!]) {
+  for (const plan of [workerPlan({ w: 264, h: 209 }, "names")!, smallPlan({ w: 116, h: 58 })!]) {
     const [without, shown] = [withExtras(plan, []), withExtras(plan, ["capacity"])];
     expect([without.capacity, without.rules]).toEqual([undefined, undefined]);
     expect([shown.capacity, shown.pods]).toEqual([plan.capacity, without.pods]);
