@@ -4,14 +4,9 @@ import { text } from "../../../../i18n/text";
 import type { HostView } from "../../../../worker/protocol/protocol";
 import { styleOf, type Rect } from "../../shared/kit/geometry";
 import { MachineStatus } from "../../shared/kit/machine-status";
+import { hasOutageInNotice } from "../layout/card-extras";
 import { textScaleOf, textSizeOf, type CardPlan } from "../layout/card-plans";
 import { HostTimer } from "./host-timer";
-
-/** A narrow worker has no room for the outage beside its name, and its pods may fill the lower corner. */
-export const hasOutageInNotice = ({ kind }: HostView, { tray, covered, notice, form }: CardPlan): boolean =>
-  kind === "worker" &&
-  tray !== undefined &&
-  (covered ?? (form === "signs" ? notice : undefined)) !== undefined;
 
 /** The minimum widths of a line for the whole sentence, and for the countdown's whole words. */
 const WIDTH = { sentence: 215, countdown: 150 };
@@ -27,7 +22,7 @@ export function FailureNotice({ host, plan, area }: NoticeProps): ReactNode {
   const { form, covered, countdown } = plan;
   const word = host.node?.word;
   const lines = Math.floor(area.h / (textSizeOf(form) + 1));
-  const hasOutage = hasOutageInNotice(host, plan);
+  const hasOutage = hasOutageInNotice(plan);
   const isShared = lines < 2 && !countdown;
   const width = area.w / textScaleOf(form) / (isShared ? 2 : 1);
   const { belief } = text.stage;

@@ -1,6 +1,7 @@
 /** The titles and areas of the rows: the control plane, the workers, and their zones. */
 import { Plus } from "lucide-react";
 import type { CSSProperties, ReactNode } from "react";
+import { usePendingWorkers } from "../../../core/actions/adding-workers";
 import { addWorkerAction } from "../../../core/actions/host-actions";
 import { addMasterAction } from "../../../core/actions/master-actions";
 import { contextOf, perform } from "../../../core/actions/registry";
@@ -48,6 +49,11 @@ function AddMachine({ row }: { readonly row: Row }): ReactNode {
   );
 }
 
+function PendingWorkers(): ReactNode {
+  const count = usePendingWorkers();
+  return count > 0 && <b className="text-gold">{text.stage.more(count)}</b>;
+}
+
 /** The meter stands on etcd's wire: between the first two members if they are far enough apart, or else in its middle. */
 function QuorumPlace({ layout }: { readonly layout: StageLayout }): ReactNode {
   const { masters, frames, busY, detail } = layout;
@@ -85,6 +91,7 @@ function Frame({ layout, row }: { readonly layout: StageLayout; readonly row: Ro
         {isManagedRow && isHidden && <ProviderNote />}
         {isManagedRow && <ProviderToggle />}
         <AddMachine row={row} />
+        {row === "workers" && <PendingWorkers />}
       </div>
       {row === "masters" && <QuorumPlace layout={layout} />}
     </div>

@@ -5,14 +5,16 @@ import type { HostView } from "../../../../worker/protocol/protocol";
 import { styleVars } from "../../../core/components/style-vars";
 import { styleOf } from "../../shared/kit/geometry";
 import { Machine } from "../../shared/kit/machine";
-import { MachineStatus, StartupTaint } from "../../shared/kit/machine-status";
+import { useOutage } from "../../shared/kit/machine-state";
+import { MachineStatus, StartupTaint, UncordonButton } from "../../shared/kit/machine-status";
 import { useHost, useTruth } from "../../shared/use-scene";
+import { hasOutageInNotice } from "../layout/card-extras";
 import { textScaleOf, type CardPlan } from "../layout/card-plans";
 import { MachinePods, type MachineProps } from "../pods/machine-pods";
 import { useCloudLeader } from "../wires/use-control-wires";
 import { CapacityRow } from "./capacity-row";
 import { CardLines } from "./card-lines";
-import { FailureNotice, hasOutageInNotice } from "./failure";
+import { FailureNotice } from "./failure";
 import { FoldedParts } from "./folded-parts";
 import { HostTimer } from "./host-timer";
 import { NodeChips } from "./node-chips";
@@ -23,18 +25,22 @@ import { VerdictNote } from "./verdicts";
 import { MachineVersion } from "./version-label";
 
 /** The minimum widths, for the smallest text, of a countdown with its whole words, and of a status with them. */
-const WIDTH = { countdown: 155, status: 150, oneWord: 110, nameAndPower: 112, narrowCard: 228 };
+const WIDTH = { countdown: 155, status: 150, twoTruths: 200, oneWord: 130, nameAndPower: 112, narrowCard: 228 };
 
 function Status({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {
   const { parts, head, corner, tray, notice, form } = plan;
   const scale = textScaleOf(form);
   const width = ((tray ?? corner)?.w ?? head.w - scale * WIDTH.nameAndPower) / scale;
+  const isFull =
+    width >= WIDTH[useOutage(host) ? "twoTruths" : "status"] &&
+    // The Uncordon button stands beside containerd's label, if there is one.
+    !(plan.countdown && host.node?.schedulable === false);
   return (
     <span className="status">
-      {!hasOutageInNotice(host, plan) && (
+      {!hasOutageInNotice(plan) && (
         <MachineStatus
           host={host}
-          density={width >= WIDTH.status ? "full" : width >= WIDTH.oneWord || !tray ? "brief" : "tight"}
+          density={isFull ? "full" : width >= WIDTH.oneWord || !tray ? "brief" : "tight"}
           nodeStatus={notice ? "never" : plan.runtime && !tray ? "always" : "unusual"}
         />
       )}
@@ -85,6 +91,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
         <div className="countdown" style={styleOf(countdown)}>
           <StartupTaint host={host} />
           <HostTimer host={host} isBrief={countdown.w < textScaleOf(form) * WIDTH.countdown} />
+          <UncordonButton host={host} />
         </div>
       )}
       {tray && (

@@ -19,6 +19,9 @@ function hasStaleRules({ powered, node, processes }: HostView): boolean {
   return powered && (isProxyDown || node?.reason === "NodeStatusUnknown");
 }
 
+const hasUnusualStatus = ({ node, operation, faults, diskSlowdown }: HostView): boolean =>
+  node?.word !== "Ready" || !node.schedulable || (operation ?? faults ?? diskSlowdown) !== undefined;
+
 /** Fits each card's optional parts into its plan. No card moves or changes its size. */
 export function useCardExtras(layout: StageLayout): StageLayout {
   const truth = useTruth();
@@ -31,6 +34,7 @@ export function useCardExtras(layout: StageLayout): StageLayout {
     const { empty, machines } = state.config;
     // The failure of the only machine leaves no control plane that could believe anything.
     const isOnly = isShared(state) && layout.plans.size === 1;
+    const hasVersions = sceneOf(state)?.health.versions !== undefined;
     const extrasOf = (id: string): string => {
       const host = sceneOf(state)?.hosts[id];
       const isSelected = [id, `${id}/kube-proxy`, `${NODE_RULES}/${id}`].includes(selected ?? "");
@@ -42,6 +46,7 @@ export function useCardExtras(layout: StageLayout): StageLayout {
         rejection: (host?.kind === "worker" || isShared(state)) && rejected.includes(id),
         // Heartbeats can also be missing for a reason that has no word, such as an expired certificate.
         notice: !isOnly && (Boolean(outage) || (truth && Boolean(host?.node?.timers.length))),
+        status: Boolean(outage) || hasVersions || (host !== undefined && hasUnusualStatus(host)),
         covered: outage === "noPower",
         rules: isTraced || isSelected || (truth && !empty && host !== undefined && hasStaleRules(host)),
       };

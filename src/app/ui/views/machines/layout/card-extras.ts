@@ -14,7 +14,7 @@ import {
 } from "./card-plans";
 
 /** The optional parts of a card. */
-export const EXTRAS = ["capacity", "chips", "rejection", "rules", "notice", "covered"] as const;
+export const EXTRAS = ["capacity", "chips", "rejection", "rules", "notice", "covered", "status"] as const;
 export type Extra = (typeof EXTRAS)[number];
 
 /** Gives a row above the pods to `extra`, where no wire crosses it. Undefined if the pods would lose their names. */
@@ -68,6 +68,17 @@ function withCompactNotice(plan: CardPlan, lineHeight: number): CardPlan {
   return (lines > 0 && withRow(plan, "notice", lines * lineHeight, PODS_HEIGHT.square)) || plan;
 }
 
+/** A narrow worker has no room for the outage beside its name, and its pods may fill the lower corner. */
+export const hasOutageInNotice = ({ ports, tray, covered, notice, form }: CardPlan): boolean =>
+  !ports && tray !== undefined && (covered ?? (form === "signs" ? notice : undefined)) !== undefined;
+
+/** A narrow worker's pods end above its status, unless they would get too small. */
+function withTray(plan: CardPlan): CardPlan {
+  const { tray, ports, pods } = plan;
+  const h = (tray?.y ?? 0) - pods.y - 1;
+  return ports || h < PODS_HEIGHT.square ? plan : { ...plan, pods: { ...pods, h } };
+}
+
 /** Keeps only the given optional parts, and makes room for them. On a low card, they share or cover other rows. */
 export function withExtras({ capacity, rules, ...bare }: CardPlan, extras: readonly Extra[]): CardPlan {
   const noteHeight = textSizeOf(bare.form) + 3;
@@ -82,6 +93,7 @@ export function withExtras({ capacity, rules, ...bare }: CardPlan, extras: reado
       plan = extras.includes("covered") ? withCoveredParts(plan) : withNotice(plan, noteHeight);
     else if (!plan.ports) plan = withCompactNotice(plan, noteHeight - 2);
   }
+  if (extras.includes("status") && !hasOutageInNotice(plan)) plan = withTray(plan);
   const { countdown: chips } = plan;
   const shared = chips && extras.includes("chips") ? { ...plan, chips } : plan;
   const separate = (extras.includes("chips") && plan.runtime && withRow(plan, "chips", noteHeight)) || shared;

@@ -34,11 +34,10 @@ const MIN_WIDTH = {
   flatStrip: 380,
 };
 
-/** The free area goes to the system pods, which can run on any master. On a narrow card, the status takes half. */
+/** The free area goes to the system pods, which can run on any master. On a narrow card, the status begins in its left half. */
 function freeAreas(area: Rect, hasStatusInHead: boolean): Pick<CardPlan, "pods" | "tray"> {
   if (hasStatusInHead) return { pods: area };
-  const tray = { ...area, w: area.w / 2 };
-  return { tray, pods: { ...tray, x: right(tray) } };
+  return { tray: area, pods: { ...area, x: centreX(area), w: area.w / 2 } };
 }
 
 function masterCard(w: number, h: number, headHeight: number, list: Parts): Omit<CardPlan, "form" | "pods"> {

@@ -26,8 +26,7 @@ export function QuorumMeter(props: Meter & { readonly isBrief?: boolean }): Reac
             words.brief.needed(need, total)
           ) : (
             <>
-              <b>{words.brief[counts === "members" ? "up" : "votes"](have, total)}</b>,{" "}
-              {words.brief.needs(need)}
+              <b>{words.brief[counts === "members" ? "up" : "votes"](have, total)}</b>{result !== "elected" && `, ${words.brief.needs(need)}`}
             </>
           )}
         </p>
