@@ -25,7 +25,14 @@ import { VerdictNote } from "./verdicts";
 import { MachineVersion } from "./version-label";
 
 /** The minimum widths, for the smallest text, of a countdown with its whole words, and of a status with them. */
-const WIDTH = { countdown: 155, status: 150, twoTruths: 200, oneWord: 130, nameAndPower: 112, narrowCard: 228 };
+const WIDTH = {
+  countdown: 155,
+  status: 150,
+  twoTruths: 200,
+  oneWord: 130,
+  nameAndPower: 112,
+  narrowCard: 228,
+};
 
 function Status({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {
   const { parts, head, corner, tray, notice, form } = plan;

@@ -26,7 +26,8 @@ export function QuorumMeter(props: Meter & { readonly isBrief?: boolean }): Reac
             words.brief.needed(need, total)
           ) : (
             <>
-              <b>{words.brief[counts === "members" ? "up" : "votes"](have, total)}</b>{result !== "elected" && `, ${words.brief.needs(need)}`}
+              <b>{words.brief[counts === "members" ? "up" : "votes"](have, total)}</b>
+              {result !== "elected" && `, ${words.brief.needs(need)}`}
             </>
           )}
         </p>
