@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import type { ComponentProps, ReactNode } from "react";
 import type { CaptionText } from "../../../i18n/captions";
 import { styleVars } from "./style-vars";
 
@@ -7,16 +7,27 @@ interface Props extends CaptionText {
   readonly format?: (words: string) => ReactNode;
 }
 
-/** The two lines of a station's, hop's or row's caption. `--letters` lets a style sheet fit them. */
+/** A caption's first line. A style sheet may set its full size, and shrink the span by `--letters`. */
+export const Message = ({
+  letters,
+  children,
+  ...rest
+}: ComponentProps<"p"> & { readonly letters: number }): ReactNode => (
+  <p className="message" style={styleVars({ "--letters": letters })} {...rest}>
+    <span>{children}</span>
+  </p>
+);
+
+/** The two lines of a station's, hop's or row's caption. */
 export function CaptionLines({ subject, sentence, more, format = String }: Props): ReactNode {
   const [before = "", ...after] = subject === "" ? [sentence] : sentence.split(subject);
   return (
     <>
-      <p className="message" style={styleVars({ "--letters": sentence.length })}>
+      <Message letters={sentence.length}>
         {format(before)}
         {after.length > 0 && <em>{subject}</em>}
         {format(after.join(subject))}
-      </p>
+      </Message>
       <p className="more" style={styleVars({ "--letters": more.length })}>
         {format(more)}
       </p>

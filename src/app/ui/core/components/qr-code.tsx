@@ -10,7 +10,7 @@ export function QrCode({ text }: { readonly text: string }): ReactNode {
   }, [text]);
   return (
     <svg
-      className="h-full max-w-full rounded-[1.5vh]"
+      className="h-full max-w-full rounded-lg"
       viewBox={`0 0 ${size} ${size}`}
       shapeRendering="crispEdges"
       aria-hidden

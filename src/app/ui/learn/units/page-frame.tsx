@@ -56,7 +56,7 @@ export function PageFrame(props: Props): ReactNode {
           <header className="flex flex-wrap items-center gap-x-3 gap-y-2">
             <div className="min-w-0 flex-1">
               {back}
-              <Dialog.Title className="text-[30px]/tight font-bold tracking-tight max-sm:text-xl low:text-xl">
+              <Dialog.Title className="text-huge/tight font-bold tracking-tight max-sm:text-xl low:text-xl">
                 {title}
               </Dialog.Title>
             </div>

@@ -7,7 +7,7 @@ import type { CaptionView } from "../../../worker/protocol/protocol";
 import { Button } from "../../core/components/button";
 import { Loading } from "../../core/components/loading";
 import { readingTime } from "../../core/components/reading-time";
-import { styleVars } from "../../core/components/style-vars";
+import { Message } from "../../core/components/caption-lines";
 import { isHeld, listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { useLayer } from "../../core/navigation/navigation";
 import { holdBeat } from "../../core/playback/time-navigation";
@@ -34,9 +34,9 @@ function Beat({ beat }: { readonly beat: CaptionView }): ReactNode {
   }, [held, beat.id, ms]);
   return (
     <div data-caption={beat.key}>
-      <p className="message" style={styleVars({ "--letters": caption.sentence.length })}>
+      <Message letters={caption.sentence.length}>
         <Sentence caption={beat} />
-      </p>
+      </Message>
       <p className="more">{caption.more}</p>
     </div>
   );
@@ -50,9 +50,7 @@ function Introduction({ figure: { buttons, play, introduction: own } }: FigurePr
   const sentence = own ?? (mode === "dedicated" ? introduction(workers) : text.story.layouts[mode].welcome);
   return (
     <div data-caption="">
-      <p className="message" style={styleVars({ "--letters": sentence.length })}>
-        {sentence}
-      </p>
+      <Message letters={sentence.length}>{sentence}</Message>
       <p className="more">{awaitsPlay ? pressPlay : Boolean(buttons?.length) && buttonHint}</p>
     </div>
   );

@@ -98,7 +98,7 @@ export function SlideFigurePage({ figure }: FigureProps): ReactNode {
   const phase = useFigure((state) => state.phase);
   const chosen = useSlideFigure((state) => state.chosen);
   return (
-    <FigureFrame className="figure px-0! pt-0! text-[clamp(14px,min(1.55vw,3vh),28px)]!">
+    <FigureFrame className="figure px-0! pt-0! text-md! lg:text-reading!">
       {phase !== "stopped" && phase !== "waiting" && (
         <div className="isolate [grid-area:picture]">
           <LazyBoundary failed={stopOnMissingPart} fallback={<Loading />}>

@@ -57,7 +57,7 @@ function MoreRows(): ReactNode {
     count > 0 && (
       <Button
         tone="primary"
-        className="absolute right-6.5 bottom-1 z-float h-[1.6em]! text-[length:max(14px,2.5vh)]!"
+        className="absolute right-6.5 bottom-1 z-float h-[1.6em]! text-(length:--em)!"
         title={nextLines}
         aria-keyshortcuts="Space ArrowDown"
         data-more-lines

@@ -4,7 +4,7 @@ import { Dialog } from "radix-ui";
 import type { ReactNode } from "react";
 import type { ClassOffer } from "../../../../shared/contracts/class-offer";
 import { startNewClass, useClassRun } from "../../core/session/class-run";
-import { styleVars } from "../../core/components/style-vars";
+import { useFittedText } from "../../views/shared/use-fitted-text";
 import { Button } from "../../core/components/button";
 import { Cross } from "../../core/components/glyphs";
 import { QrCode } from "../../core/components/qr-code";
@@ -27,6 +27,16 @@ function NewClassButton(): ReactNode {
   );
 }
 
+/** As large as fits on one line. */
+function Address({ typed }: { readonly typed: string }): ReactNode {
+  const box = useFittedText(typed, 12);
+  return (
+    <div ref={box} translate="no" className="mono text-fitted/[1.35] font-semibold whitespace-nowrap">
+      {typed}
+    </div>
+  );
+}
+
 export function Invitation({ address, code }: Pick<ClassOffer, "address" | "code">): ReactNode {
   const { follow, alone } = useTeaching();
   const { join, browser, close, there, bringBack: back, code: codeLabel } = classroomMessages();
@@ -36,8 +46,8 @@ export function Invitation({ address, code }: Pick<ClassOffer, "address" | "code
       <Dialog.Portal>
         <Dialog.Content
           className={clsx(
-            "fixed inset-0 z-top grid grid-rows-[auto_minmax(0,1fr)_auto_auto_auto] justify-items-center gap-[2vh]",
-            "bg-bg px-[4vw] py-[3vh] text-center",
+            "fixed inset-0 z-top grid grid-cols-1 grid-rows-[auto_minmax(0,1fr)_auto_auto_auto] justify-items-center gap-[2vh]",
+            "bg-bg px-[4vw] py-[3vh] text-center text-panel md:text-projected",
           )}
           aria-describedby={undefined}
           onOpenAutoFocus={(event) => {
@@ -46,25 +56,21 @@ export function Invitation({ address, code }: Pick<ClassOffer, "address" | "code
             (event.currentTarget as HTMLElement | null)?.focus();
           }}
         >
-          <Dialog.Title className="text-[clamp(20px,5vh,64px)]/[1.2] font-semibold tracking-[-0.02em]">
-            {join}
-          </Dialog.Title>
+          <Dialog.Title className="text-largest/[1.2] font-semibold tracking-[-0.02em]">{join}</Dialog.Title>
           <QrCode text={address} />
-          {/* As large as fits on one line. */}
-          <p
-            translate="no"
-            className="mono text-[min(10vh,92vw/var(--letters)/0.62)]/[1.1] font-semibold whitespace-nowrap"
-            style={styleVars({ "--letters": typed.length })}
-          >
-            {typed}
-          </p>
-          <p className="text-[min(8vh,8vw)]/[1.1]">
+
+          <div className="w-full text-largest">
+            <div className="text-huge">
+              <Address typed={typed} />
+            </div>
+          </div>
+          <p className="text-huge/[1.1]">
             <span className="text-mut">{codeLabel}</span>{" "}
             <b translate="no" className="mono font-semibold whitespace-nowrap">
               {code}
             </b>
           </p>
-          <p className="flex flex-wrap items-center justify-center gap-x-[3vw] text-[clamp(15px,3vh,36px)]">
+          <p className="flex flex-wrap items-center justify-center gap-x-[3vw] ">
             <span role="status">{there(follow, alone)}</span>
             <span className="text-mut">{browser}</span>
             {alone > 0 && <Button onClick={bringBack}>{back}</Button>}

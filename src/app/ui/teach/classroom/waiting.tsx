@@ -24,7 +24,7 @@ const Sheet = ({ title, hint, children }: SheetProps): ReactNode => (
   >
     <Logo />
     <div role="status">
-      <h1 className="mb-2 text-[clamp(22px,3vw,34px)] font-semibold text-balance">{title}</h1>
+      <h1 className="mb-2 text-xl sm:text-huge font-semibold text-balance">{title}</h1>
       <p className="mx-auto max-w-[34em] text-lg/normal text-pretty text-mut">{hint}</p>
     </div>
     {children}

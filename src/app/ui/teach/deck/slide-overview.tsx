@@ -22,7 +22,7 @@ export function SlideOverview(): ReactNode {
   return (
     <ModalDialog
       title={words.title}
-      className="top-[6%] max-h-[88%] w-[56em] p-5 text-[max(16px,1.55vw)]"
+      className="top-[6%] max-h-[88%] w-[56em] p-5 text-lg xl:text-projected"
       data-slide-overview
       onClose={() => closeLayer("overview")}
       onOpenAutoFocus={(event) => {

@@ -115,7 +115,7 @@ function EditDialog({ edit }: { readonly edit: Edit }): ReactNode {
   return (
     <ModalDialog
       title={deckMessages().replay}
-      className="top-[3vh] flex h-[94vh] w-[56em] flex-col p-[0.8em] text-[length:max(14px,min(1.64vw,2.92vh))]"
+      className="top-[3vh] flex h-[94vh] w-[56em] flex-col p-[0.8em] text-md lg:text-lg xl:text-projected"
       data-replay
       onClose={close}
       onEscapeKeyDown={onEscape}

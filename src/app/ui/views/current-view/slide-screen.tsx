@@ -125,7 +125,7 @@ export function SlideScreen(props: SlideScreenProps & WithView): ReactNode {
     >
       {size && <SlideFrame {...options} />}
       {size && hasBody && (
-        <div className="work">
+        <div className="work text-xl">
           <SlideBody isStacked={isStacked} />
         </div>
       )}

@@ -85,7 +85,7 @@ function showNextPage({ currentTarget }: MouseEvent<HTMLElement>): void {
 /** Its parent has the class `code-box`. */
 export function CodePages({ font, leading, pages }: CodeLayout): ReactNode {
   const counts = pages.map((columns) => columns.flat().length);
-  const style = styleVars({ "--code-size": font / PANEL_FONT, "--leading": leading });
+  const style = styleVars({ "--fit": font / PANEL_FONT, "--leading": leading });
   return pages.map((columns, page) => (
     <div key={page} data-code-page={columns.length} style={style}>
       {columns.map((lines, column) => (

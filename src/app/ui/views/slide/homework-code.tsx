@@ -41,7 +41,7 @@ export function HomeworkAddress({ link }: { readonly link: HomeworkLink | undefi
   const { page, href, typed } = link;
   return (
     <p className="clear-both pt-[0.3em]" data-homework-page={page}>
-      <span className="text-[max(var(--min-font),0.7em)] text-mut">{words[page]}</span>
+      <span className="text-smallest text-mut">{words[page]}</span>
       <br />
       <a
         className="slide-homework-code mono font-semibold wrap-anywhere no-underline!"
@@ -66,7 +66,7 @@ export function LabAddress({ lab, hostedAt = publicPage(), classAt, classCode }:
     document.documentElement.lang,
   );
   return (
-    <p className="mt-[0.2em] text-[max(var(--min-font),0.7em)] text-mut">
+    <p className="mt-[0.2em] text-smallest text-mut">
       {slideMessages().lab[link?.page ?? "own"]}{" "}
       {link && (
         <a

@@ -38,8 +38,7 @@ function Squares({ want, have }: NonNullable<Row["count"]>): ReactNode {
 }
 
 /** A step without a round keeps this height, so that the map stays in place. Beside a panel, the map needs it. */
-const PLACE =
-  "in-data-panels:hidden mx-4 mt-1 h-[3em] text-smallest [grid-area:below] stacked:h-auto stacked:text-smaller";
+const PLACE = "in-data-panels:hidden mx-4 mt-1 h-[3em] text-smaller [grid-area:below] stacked:h-auto";
 
 export function Card({ stop }: { readonly stop: Stop | undefined }): ReactNode {
   const short = withShortNames(useCluster(({ config }) => config));

@@ -65,7 +65,7 @@ export function Strip({ title, stops, index, hasMore, children }: StripProps): R
     <nav
       className={clsx(
         "tour-strip z-note flex h-(--header-height) items-center gap-[0.6em] bg-bg px-4",
-        "text-[max(14px,0.72em)] whitespace-nowrap contain-inline-size",
+        "text-smallest stacked:text-md whitespace-nowrap contain-inline-size",
         "[grid-area:status/status/switch/switch] stacked:h-auto stacked:px-2 stacked:py-0.5",
       )}
       aria-label={title}

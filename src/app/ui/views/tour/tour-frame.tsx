@@ -6,8 +6,8 @@ import { trackAt } from "../../core/playback/tracks";
 import { leaveInside } from "../../core/navigation/inside";
 
 const FRAME = clsx(
-  "tour contents text-[clamp(17px,1.5vw,34px)] leading-tight in-data-edits-deck:text-md",
-  "present:text-[clamp(20px,1.75vw,40px)] stacked:text-md",
+  "tour contents text-reading xl:text-projected leading-tight in-data-edits-deck:text-md",
+  "present:text-projected stacked:text-md",
   "buttons:h-[1.8em] buttons:flex-none buttons:rounded-em-md buttons:border-transparent",
   "buttons:bg-card2 buttons:px-[0.5em] buttons:text-ink",
   "stacked:buttons:h-10 stacked:buttons:min-w-10 stacked:buttons:text-md",
@@ -16,12 +16,12 @@ const FRAME = clsx(
 const CAPTION = clsx(
   "z-note col-span-full row-[caption] flex min-h-(--caption-height) items-center gap-[0.4em] bg-bg px-4",
   "*:first:@container *:first:flex-1 [&_p]:line-clamp-2 [&_p]:leading-[1.2] [&_p]:wrap-anywhere",
-  "[&_.message]:text-[clamp(0.9em,100cqw/var(--letters)/0.53,1.4em)]",
-  "[&_.message]:font-semibold [&_.more]:text-smallest [&_.more]:text-mut",
+  "[&_.message]:text-largest [&_.message>span]:block [&_.message>span]:text-by-length",
+  "[&_.message]:font-semibold [&_.more]:text-smaller [&_.more]:text-mut",
   "[&_em]:text-gold [&_em]:not-italic in-[[data-tour=failed]:not([data-outdated])]:[&_em]:text-bad",
   "buttons:w-[1.8em] *:last:enabled:bg-ink! *:last:enabled:text-bg!",
   "stacked:min-h-[min(7.5em,14vh)] stacked:px-2.5 stacked:py-1",
-  "stacked:[&_.message]:text-larger stacked:[&_p]:line-clamp-4",
+  "stacked:[&_.message]:text-larger stacked:[&_.message>span]:text-[1em] stacked:[&_p]:line-clamp-4",
   "phone:relative phone:pb-6 phone:[&>span]:absolute phone:[&>span]:bottom-0 phone:[&>span]:text-xl",
 );
 

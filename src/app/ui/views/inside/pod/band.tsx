@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { podMessages } from "../../../../i18n/pod";
 import type { PodIdentity, PodQuery } from "../../../../../scene/pod/types";
 import { Button } from "../../../core/components/button";
-import { styleVars } from "../../../core/components/style-vars";
+import { Message } from "../../../core/components/caption-lines";
 import { lookInside } from "../../../core/navigation/inside";
 import { getLayer } from "../../../core/navigation/navigation";
 import type { Headline } from "./headline";
@@ -27,12 +27,10 @@ interface BandProps extends Pick<Headline, "sentence" | "more"> {
 export const Band = ({ sentence, more, replacement }: BandProps): ReactNode => (
   <div className="band">
     <div data-inside-caption>
-      <p className="message" aria-live="polite" style={styleVars({ "--letters": sentence.length })}>
+      <Message letters={sentence.length} aria-live="polite">
         {sentence}
-      </p>
-      <p className="more" style={styleVars({ "--letters": more.length })}>
-        {more}
-      </p>
+      </Message>
+      <p className="more">{more}</p>
     </div>
     {replacement && (
       <Button data-action="open-replacement" onClick={() => openReplacement(replacement)}>
