@@ -1,4 +1,5 @@
 /** The pane beside the stage in which the user writes, runs and tests a controller. */
+import { clsx } from "clsx";
 import { useEffect, useRef, useState, type ReactNode } from "react";
 import { editorMessages } from "../../../i18n/controller-editor";
 import { SOURCE_FILE, type ControllerProblem } from "../../../../shared/contracts/controller";
@@ -24,6 +25,7 @@ import { queryStatus } from "./run";
 import { SourceEditor } from "./source-editor";
 import { Problem, Status } from "./status";
 import { TestResults } from "./tests/test-results";
+import { PADDING, ProblemText, Row } from "./parts";
 import "./controller-pane.css";
 
 export { TestRunBar } from "./tests/test-run-bar";
@@ -35,11 +37,13 @@ function ReadOnlyNote(): ReactNode {
   const file = usePane((state) => state.file);
   if (file.text === undefined) return null;
   return (
-    <div className="controller-row controller-note">
-      <span role="status">{readOnly[file.type]}</span>
+    <Row className={clsx(PADDING, "controller-note bg-card2")}>
+      <span role="status" className="mr-auto font-semibold">
+        {readOnly[file.type]}
+      </span>
       <Button onClick={() => replaceWithNotice(exercise, file.text)}>{takeCode}</Button>
       <Button onClick={() => openFile({ type: "code" })}>{backToMine}</Button>
-    </div>
+    </Row>
   );
 }
 
@@ -97,10 +101,16 @@ export function ControllerPane(): ReactNode {
         onSyntaxError={setSyntaxLine}
         onRun={runCode}
       />
-      <div className="controller-messages" role="status" tabIndex={problem || failure ? 0 : undefined}>
-        {failure && <p className="controller-problem">{failure}</p>}
+      <div
+        className="max-h-[8em] overflow-auto bg-card2"
+        role="status"
+        tabIndex={problem || failure ? 0 : undefined}
+      >
+        {failure && <ProblemText>{failure}</ProblemText>}
         {problem && <Problem problem={problem} />}
-        {draft && draft.storage !== "localStorage" && <p>{messages.storage[draft.storage]}</p>}
+        {draft && draft.storage !== "localStorage" && (
+          <p className={PADDING}>{messages.storage[draft.storage]}</p>
+        )}
       </div>
       <Status status={status} />
       <ExerciseHelp exercise={exercise} />

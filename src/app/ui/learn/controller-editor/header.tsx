@@ -14,6 +14,7 @@ import { EXERCISE_CHOICES } from "../../core/navigation/layers";
 import { toast } from "../../core/settings/ui-store";
 import { useDrafts, type DraftId } from "./drafts";
 import { collapsePane, replaceText, runCode, starterOf, testCode, usePane } from "./pane-store";
+import { PADDING, Row } from "./parts";
 
 interface Props {
   readonly id: DraftId;
@@ -58,16 +59,20 @@ export function Header(props: Props): ReactNode {
   const showsTests = useIsOpen("tests");
   const hasCluster = useCluster(({ status }) => status === "running");
   const trigger = (
-    <Button tone="plain" className="controller-file" title={messages.menu}>
+    <Button
+      tone="plain"
+      className="mr-auto font-mono font-semibold [font-variant-ligatures:none]"
+      title={messages.menu}
+    >
       {props.name} <ChevronDown size="1em" aria-hidden />
     </Button>
   );
   return (
-    <header className="controller-row">
+    <Row as="header" className={PADDING}>
       <MenuButton trigger={trigger}>
         <FileItems {...props} />
       </MenuButton>
-      <div className="controller-row">
+      <Row className="max-sm:order-1 max-sm:w-full max-sm:in-data-[collapsed=true]:hidden">
         <Button
           tone={showsTests ? "normal" : "primary"}
           title={messages.runKeys}
@@ -80,13 +85,13 @@ export function Header(props: Props): ReactNode {
         <Button tone={showsTests ? "primary" : "normal"} aria-disabled={starting} onClick={testCode}>
           {messages.test}
         </Button>
-      </div>
-      <Button className="controller-toggle" onClick={() => collapsePane(!collapsed)}>
+      </Row>
+      <Button className="min-[1000px]:hidden" onClick={() => collapsePane(!collapsed)}>
         {collapsed ? messages.showCode : messages.hideCode}
       </Button>
       <Button tone="plain" label={messages.close} onClick={() => closeLayer("controller")}>
         <X size="1.1em" />
       </Button>
-    </header>
+    </Row>
   );
 }

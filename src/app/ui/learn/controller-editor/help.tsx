@@ -1,4 +1,5 @@
 /** The exercise or the shown test in brief, and the panel with the full task, hints and API reference. */
+import { clsx } from "clsx";
 import { X } from "lucide-react";
 import { useEffect, useRef, type ReactNode } from "react";
 import { EXERCISES } from "../../../../engine/controller-tests/exercises";
@@ -14,8 +15,20 @@ import { toYaml } from "../../core/components/to-yaml";
 import { METHODS, WATCH_FIELDS } from "./api-reference";
 import { openFile, revealHint, showHelp, solutionOf, usePane, type HelpTopic } from "./pane-store";
 import { useShownResult } from "./tests/show-run";
+import { Block, Row } from "./parts";
 
 const TOPICS: readonly HelpTopic[] = ["task", "hint", "api"];
+
+/** In a wide window, help covers the stage, so that it can be read beside the code. */
+const PANEL = clsx(
+  "controller-help inset-y-0 left-[calc(100%+1px)] flex-[1.5_0_8em] overflow-auto bg-card px-[1em] pb-[1em]",
+  "leading-[1.45] outline-none min-[1000px]:absolute min-[1000px]:z-bar min-[1000px]:w-[calc(54vw-1px)]",
+);
+
+const PROSE = clsx(
+  "[&_:is(p,ul,pre)]:mb-[0.7em] [&_ul]:list-disc [&_ul]:pl-[1.2em]",
+  "[&_pre]:rounded-em-md [&_pre]:bg-bg [&_pre]:px-[0.7em] [&_pre]:py-[0.5em]",
+);
 
 const fenced = (code: string | undefined): string => (code ? `\n\n~~~\n${code.trimEnd()}\n~~~` : "");
 
@@ -57,19 +70,19 @@ function HelpPanel({
   return (
     <section
       ref={panel}
-      className="controller-help"
+      className={PANEL}
       role="dialog"
       aria-label={topics[topic]}
       tabIndex={-1}
       onKeyDown={({ key }) => key === "Escape" && showHelp(null)}
     >
-      <div className="controller-row">
-        <h2>{topics[topic]}</h2>
+      <Row className="sticky top-0 bg-card py-[0.45em]">
+        <h2 className="mr-auto font-semibold">{topics[topic]}</h2>
         <Button tone="plain" label={text.dock.closeShort} onClick={() => showHelp(null)}>
           <X size="1.1em" />
         </Button>
-      </div>
-      <div aria-live="polite">
+      </Row>
+      <div aria-live="polite" className={PROSE}>
         {sectionsOf(topic, exercise, hintCount).map((section) => (
           <Markdown key={section} text={section} />
         ))}
@@ -94,11 +107,11 @@ export function ExerciseHelp({ exercise }: { readonly exercise: ExerciseChoice }
   const showsSecond = file.type === second.type;
   return (
     <>
-      <div className="controller-task">
+      <Block className="controller-task">
         <p>
           <b>{title}.</b> <span>{brief}</span>
         </p>
-        <div className="controller-row">
+        <Row>
           {TOPICS.map((topic) => (
             <Button
               key={topic}
@@ -114,8 +127,8 @@ export function ExerciseHelp({ exercise }: { readonly exercise: ExerciseChoice }
           >
             {solution === undefined ? editSamples : showSolution}
           </Button>
-        </div>
-      </div>
+        </Row>
+      </Block>
       {help && <HelpPanel key={help} topic={help} exercise={exercise} />}
     </>
   );

@@ -1,4 +1,5 @@
 /** The objects that the controller manages, and how they compare with the exercise's goal. */
+import { clsx } from "clsx";
 import { useCallback, type ReactNode } from "react";
 import { Chip } from "../../core/components/chip";
 import { MIRROR_LABELS, SCHEDULER_NAME } from "../../../../engine/controller-tests/exercises";
@@ -19,8 +20,13 @@ function ObjectTag({ object }: { readonly object: ManagedObject }): ReactNode {
   const { name, status, detail, problem } = object;
   const notes = [detail, problem ? editorMessages().result.problems[problem] : status].filter(Boolean);
   return (
-    <Chip as="li" data-object-problem={problem}>
-      <code>{name}</code> {notes.length > 0 && <span>{notes.join(" · ")}</span>}
+    <Chip
+      as="li"
+      className={clsx("wrap-anywhere", problem && "border! border-dashed border-bad!")}
+      data-object-problem={problem}
+    >
+      <code>{name}</code>{" "}
+      {notes.length > 0 && <span className={clsx(!problem && "text-mut")}>{notes.join(" · ")}</span>}
     </Chip>
   );
 }
@@ -29,8 +35,14 @@ function Group({ group }: { readonly group: ObjectGroup }): ReactNode {
   const messages = editorMessages().result;
   const { type, subject, count, goal, objects, unlistedObjects } = group;
   return (
-    <div data-goal-met={goal?.isMet}>
-      <b>
+    <div
+      className={clsx(
+        "rounded-em-sm border-l-4 bg-card2 px-[0.6em] pt-[0.25em] pb-[0.35em] [--control:var(--card)]",
+        goal ? (goal.isMet ? "border-good" : "border-bad") : "border-line2",
+      )}
+      data-goal-met={goal?.isMet}
+    >
+      <b className={clsx("wrap-anywhere", goal && (goal.isMet ? "text-good" : "text-bad"))}>
         {goal && (
           <span role="img" aria-label={goal.isMet ? messages.met : messages.notMet}>
             {goal.isMet ? "✓ " : "✗ "}
@@ -39,7 +51,7 @@ function Group({ group }: { readonly group: ObjectGroup }): ReactNode {
         {messages.counts[type](count, subject)}
         {goal && `, ${messages.wanted(goal.wanted)}`}
       </b>
-      <ul>
+      <ul className="flex flex-wrap gap-x-[0.3em] gap-y-[0.2em] text-smaller">
         {objects.map((object) => (
           <ObjectTag key={object.name} object={object} />
         ))}
@@ -60,7 +72,12 @@ export function ManagedObjects({ exercise }: { readonly exercise: ExerciseChoice
   const { groups, unlistedGroups } = result;
   const isMet = groups[0]?.goal?.isMet;
   return (
-    <div className="controller-result" role="group" aria-label={messages.label} tabIndex={0}>
+    <div
+      className="grid max-h-[24vh] gap-[0.3em] overflow-auto"
+      role="group"
+      aria-label={messages.label}
+      tabIndex={0}
+    >
       {groups.map((group) => (
         <Group key={`${group.type} ${group.subject}`} group={group} />
       ))}

@@ -14,6 +14,7 @@ import { Button } from "../../core/components/button";
 import { showTests } from "../../core/navigation/controller";
 import { send } from "../../core/session/session-transport";
 import { useQuery } from "../../core/scene/use-query";
+import { Row } from "./parts";
 
 interface StoredSample {
   readonly metadata: { readonly deletionTimestamp?: string };
@@ -53,7 +54,7 @@ interface SampleProps {
 function Sample({ sample, stored, children }: SampleProps): ReactNode {
   const { create, remove, deleting } = editorMessages().controls;
   return (
-    <div className="controller-row">
+    <Row>
       <span>
         {sample.kind} <b>{sample.metadata.name}</b>
       </span>
@@ -61,7 +62,7 @@ function Sample({ sample, stored, children }: SampleProps): ReactNode {
       <Button onClick={() => void (stored ? write("DELETE", sample) : write("POST", sample, sample))}>
         {stored ? remove : create}
       </Button>
-    </div>
+    </Row>
   );
 }
 

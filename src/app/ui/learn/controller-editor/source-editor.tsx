@@ -91,8 +91,16 @@ export function SourceEditor(props: Props): ReactNode {
   useEffect(() => reveal(editor.current, revealedLine), [revealedLine]);
 
   return (
-    <div ref={parent} className="controller-code">
-      <small id="controller-keys">{editorMessages().keys}</small>
+    <div
+      ref={parent}
+      className="controller-code group flex min-h-[12em] flex-[1_1_0] flex-col-reverse border-t border-line2 min-[1000px]:min-h-[5em]"
+    >
+      <small
+        id="controller-keys"
+        className="hidden px-[0.8em] text-right text-smallest text-mut sm:group-focus-within:block"
+      >
+        {editorMessages().keys}
+      </small>
     </div>
   );
 }

@@ -12,6 +12,7 @@ import { useExercise } from "../../core/navigation/controller";
 import { ManagedObjects } from "./managed-objects";
 import { openFile, showInside, usePane, useSource } from "./pane-store";
 import { SampleControls } from "./sample-controls";
+import { Block, ProblemText, Row } from "./parts";
 
 const DEPLOYMENT = { kind: "Deployment", namespace: "default", name: CONTROLLER_NAME };
 
@@ -19,13 +20,13 @@ export function Problem({ problem }: { readonly problem: ControllerProblem }): R
   const { atLine, problems, reasons } = editorMessages();
   const { type, line, message, reason = "" } = problem;
   return (
-    <p className="controller-problem" data-problem={type}>
+    <ProblemText data-problem={type}>
       {line !== undefined && <b>{atLine(line)} </b>}
       {own(reasons, reason) ?? problems[type]}{" "}
-      <samp translate="no" lang="en">
+      <samp className="block" translate="no" lang="en">
         {message}
       </samp>
-    </p>
+    </ProblemText>
   );
 }
 
@@ -37,6 +38,7 @@ function Output({ lines }: { readonly lines: ControllerStatus["output"] }): Reac
   }, [content]);
   return (
     <pre
+      className="max-h-[2lh] overflow-auto text-mut focus:max-h-[25vh]"
       translate="no"
       ref={element}
       role="log"
@@ -63,33 +65,45 @@ export function Status({ status }: { readonly status: ControllerStatus | undefin
   const goal = hasSamples ? exercise : "own";
   const stop = (): void => void requestOrToast(messages.stop, scaleRequest(DEPLOYMENT, 0));
   return (
-    <div className="controller-status" data-controller-state={state}>
+    <Block className="controller-status" data-controller-state={state}>
       {status.output.length > 0 && <Output lines={status.output} />}
-      <div className="controller-row">
+      <Row>
         <Button tone="plain" title={messages.lookInside} onClick={showInside}>
+          <span
+            aria-hidden
+            className={
+              state === "running" ? "text-ready" : state === "crashed" ? "text-(--crash)" : "text-dim"
+            }
+          >
+            ●
+          </span>
           <span role="status">
             {messages.states[state]}
             {status.state === "starting" && !starting && status.podStatus && ` (${status.podStatus})`}
           </span>
         </Button>
         <Button
-          className="controller-stop"
+          className="mr-auto"
           disabled={starting || (state === "stopped" && !status.host)}
           onClick={stop}
         >
           {messages.stop}
         </Button>
         {hasSamples && <SampleControls exercise={exercise} />}
-      </div>
+      </Row>
       <ManagedObjects key={goal} exercise={goal} />
       {other !== undefined && (
-        <p>
+        <p className="text-mut">
           {messages.differs}{" "}
-          <button type="button" onClick={() => openFile({ type: "running", text: other })}>
+          <button
+            type="button"
+            className="underline"
+            onClick={() => openFile({ type: "running", text: other })}
+          >
             {messages.showRunning}
           </button>
         </p>
       )}
-    </div>
+    </Block>
   );
 }

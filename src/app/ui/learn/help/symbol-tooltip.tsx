@@ -1,9 +1,9 @@
 /** Names the stage's symbols: the one under the pointer, or all those of the focused element. */
+import { clsx } from "clsx";
 import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
 import { legend as english, type LegendMessages } from "../../../i18n/en/legend";
 import { activeTranslations } from "../../../i18n/text";
-import "./symbol-tooltip.css";
 
 /** Legend entries by selector. */
 const SYMBOLS: Readonly<Record<string, keyof LegendMessages["signs"]>> = {
@@ -33,6 +33,11 @@ const ANY_SYMBOL = [...Object.keys(SYMBOLS), TITLED].join();
 const TOOLTIP_ID = "symbol-tooltip";
 /** Interval for noticing that a symbol has moved or disappeared. */
 const CHECK_MS = 300;
+
+const TOOLTIP = clsx(
+  "pointer-events-none fixed z-bar grid max-w-[20em] gap-[0.4em] rounded-em-md border bg-ink",
+  "px-[0.7em] py-[0.4em] text-reading/[1.3] font-medium wrap-anywhere text-bg",
+);
 
 interface Tooltip {
   readonly anchor: Element;
@@ -101,7 +106,12 @@ export function SymbolTooltip(): ReactNode {
   const { box, lines } = tooltip;
   const side = box.top > innerHeight / 2 ? { bottom: innerHeight - box.top + 8 } : { top: box.bottom + 8 };
   return (
-    <div id={TOOLTIP_ID} role="tooltip" style={{ ...side, left: `clamp(8px, ${box.left}px, 100vw - 21em)` }}>
+    <div
+      id={TOOLTIP_ID}
+      role="tooltip"
+      className={TOOLTIP}
+      style={{ ...side, left: `clamp(8px, ${box.left}px, 100vw - 21em)` }}
+    >
       {lines.map((line) => (
         <p key={line}>{line}</p>
       ))}

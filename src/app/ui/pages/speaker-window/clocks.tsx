@@ -29,7 +29,7 @@ function Plan({ elapsedMs }: { readonly elapsedMs: number }): ReactNode {
   const behind = minutesBehind(Math.max(0, elapsedMs), planned);
   const format = (minutes: number): string => formatElapsed(minutes * 60_000);
   return (
-    <p className="flex items-center gap-[0.6em]">
+    <p className="flex items-center gap-[0.6em] max-sm:order-1 max-sm:text-smaller">
       {words.planned(format(planned.from), format(planned.to), format(planned.total))}{" "}
       <b className={behind > 0 ? "text-gold" : "text-ink"}>
         {behind > 0 ? words.behind(behind) : behind < 0 ? words.ahead(-behind) : words.onTime}
@@ -57,13 +57,14 @@ export function Clocks(): ReactNode {
   const { elapsed, clock } = consoleMessages();
   return (
     <>
-      <div className="console-clocks">
-        <span role="timer" aria-label={elapsed} title={elapsed}>
-          <Timer aria-hidden />
+      <div className="ml-auto flex flex-none gap-[1em] font-mono font-semibold text-ink *:items-center *:gap-[0.3em] sm:[div+&]:ml-[0.4em]">
+        <span role="timer" aria-label={elapsed} title={elapsed} className="flex">
+          <Timer size="1em" className="text-dim" aria-hidden />
           {formatElapsed(now - began)}
         </span>
-        <span role="timer" aria-label={clock} title={clock}>
-          <Clock aria-hidden />
+        {/* Phones already show the time of day. */}
+        <span role="timer" aria-label={clock} title={clock} className="hidden sm:flex">
+          <Clock size="1em" className="text-dim" aria-hidden />
           {day}
         </span>
       </div>

@@ -22,7 +22,26 @@ import { Progress } from "./progress";
 import { PastCaptions, UpcomingCaptions } from "./story";
 import { consoleMessages } from "./messages";
 import { Section } from "./section";
-import "./console.css";
+import { styled } from "../../core/components/styled";
+
+/** Sized to be read at arm's length while teaching. */
+const Page = styled(
+  "div",
+  "flex h-full flex-col bg-bg text-reading/[1.4] [&_svg]:flex-none",
+  "buttons:h-auto buttons:min-h-[2.4em] buttons:rounded-em-md buttons:px-[0.9em] buttons:py-[0.3em]",
+  "buttons:whitespace-normal",
+);
+
+/** Below the width of `WIDE`, there is one column, with the speaker notes first. */
+const Columns = styled(
+  "main",
+  "flex min-h-0 flex-1 flex-col gap-[0.8em] overflow-y-auto px-[0.6em] pt-[0.3em] pb-[0.8em]",
+  "sm:px-[1em] min-[1000px]:flex-row",
+);
+
+const Column = styled("div", "contents min-w-0 flex-col gap-[0.8em] overflow-y-auto min-[1000px]:flex");
+
+const SECOND_ROW = "max-sm:order-1 max-sm:text-smaller";
 
 function useKeys(): void {
   useEffect(() => {
@@ -46,7 +65,7 @@ function Attendance(): ReactNode {
     return null;
   const { follow, alone, invite, bringBack } = consoleMessages();
   return (
-    <div className="console-attendance">
+    <div className="ml-auto flex items-center gap-[0.8em] max-sm:contents max-sm:text-smaller max-sm:*:order-1">
       <p>
         {[follow(stageState.follow), ...(stageState.alone > 0 ? [alone(stageState.alone)] : [])].join(" · ")}
       </p>
@@ -66,10 +85,12 @@ function Header(): ReactNode {
   const slide = useSlide((state) => state.slide);
   const { title, place, slideNumber } = consoleMessages();
   return (
-    <header className="console-head">
-      <h1>{slide ? slideNumber(slide.index + 1, slide.count) : (board?.lesson ?? title)}</h1>
-      {slide && slide.stepCount > 1 && <p>{place(slide.step + 1, slide.stepCount)}</p>}
-      {board && board.steps > 1 && <p>{place(board.step + 1, board.steps)}</p>}
+    <header className="flex flex-wrap items-center gap-x-[0.8em] gap-y-[0.2em] px-[0.8em] py-[0.5em] text-mut sm:px-[1em]">
+      <h1 className="text-larger font-semibold text-ink max-sm:flex-[60%]">
+        {slide ? slideNumber(slide.index + 1, slide.count) : (board?.lesson ?? title)}
+      </h1>
+      {slide && slide.stepCount > 1 && <p className={SECOND_ROW}>{place(slide.step + 1, slide.stepCount)}</p>}
+      {board && board.steps > 1 && <p className={SECOND_ROW}>{place(board.step + 1, board.steps)}</p>}
       <Attendance />
       <Clocks />
     </header>
@@ -94,7 +115,11 @@ function SpeakerNotes(): ReactNode {
   // At the end of a step, the explanation takes precedence.
   const notes = board.why || speakerNotes || board.task || board.see;
   return (
-    <Section title={title} className="console-notes">
+    <Section
+      title={title}
+      className="text-mut max-[1000px]:-order-1 [&>h2+*]:text-larger [&>h2+*]:font-medium [&>h2+p]:text-ink"
+    >
+      {/* The first paragraph is the main speaker note. */}
       {notes !== "" && <Markdown text={notes} />}
       <p>{phases[board.phase]}</p>
     </Section>
@@ -144,17 +169,17 @@ function Waiting(): ReactNode {
   const { title, seeking: seeks, waiting, waitingHint, waitingElsewhere, led, ledHint } = consoleMessages();
   const hint = elsewhere ? ledHint : readKey() === undefined ? waitingHint : waitingElsewhere;
   return (
-    <main className="teacher-console items-center justify-center gap-[0.6em] p-[1em] text-center text-mut">
+    <Page as="main" className="items-center justify-center gap-[0.6em] p-[1em] text-center text-mut">
       <h1 className="text-largest font-semibold text-ink">{title}</h1>
       <p role="status">
         {isRefused ? consoleMessages().wrongKey : seeking ? seeks : elsewhere ? led : waiting}
       </p>
       {!isRefused && !seeking && <p>{hint}</p>}
-    </main>
+    </Page>
   );
 }
 
-/** Matches the stylesheet's breakpoint for two independently scrolling columns. */
+/** From this width, two columns scroll independently. */
 const WIDE = "(width >= 1000px)";
 
 interface ConsoleProps {
@@ -212,37 +237,38 @@ export function Console({ stage, renderSlide }: ConsoleProps): ReactNode {
   // Scroll containers must be focusable.
   const [whole, column] = wide ? [undefined, 0] : [0, undefined];
   return (
-    <div className="teacher-console">
+    <Page>
       <Header />
       <SyncWarning />
-      <main data-taught={hasLesson && !hasSlide} tabIndex={whole}>
+      <Columns tabIndex={whole}>
         {hasSlide ? (
           <>
-            <div tabIndex={column}>
+            <Column tabIndex={column} className="flex-62">
               <SlidePreview renderSlide={renderSlide} />
               <NextStep />
-            </div>
-            <div tabIndex={column} className="max-[1000px]:*:-order-1">
+            </Column>
+            <Column tabIndex={column} className="flex-38 max-[1000px]:*:-order-1">
               <QuizResults />
               <SpeakerNotes />
-            </div>
+            </Column>
           </>
         ) : (
           <>
-            <div tabIndex={column}>
+            {/* Without a lesson, the stage gets more width. */}
+            <Column tabIndex={column} className={hasLesson ? "flex-46" : "flex-62"}>
               {hasScene ? <StagePreview>{stage}</StagePreview> : !stopped && <StagePreview />}
               <Progress />
               <QuizResults />
               {!hasCue && <PastCaptions />}
-            </div>
-            <div tabIndex={column}>
+            </Column>
+            <Column tabIndex={column} className="flex-38">
               <SpeakerNotes />
               {hasCue ? <NextStep /> : (hasScene || !stopped) && <UpcomingCaptions />}
-            </div>
+            </Column>
           </>
         )}
-      </main>
+      </Columns>
       <Controls />
-    </div>
+    </Page>
   );
 }

@@ -1,4 +1,5 @@
 /** Remote controls for the stage, large enough to hit without looking. */
+import { clsx } from "clsx";
 import {
   ChevronLeft,
   ChevronRight,
@@ -30,20 +31,31 @@ interface ControlProps {
   readonly onClick: () => void;
 }
 
+const CONTROL = clsx(
+  "grid min-w-0 basis-[8.5em] justify-items-center gap-[0.1em] rounded-em-md px-[0.2em] py-[0.35em]",
+  "leading-[1.15] text-mut enabled:hover:bg-card2 enabled:hover:text-ink sm:min-h-[3.4em]",
+  "aria-pressed:bg-card2 aria-pressed:text-ink aria-pressed:outline-2 aria-pressed:outline-gold",
+);
+
 function Control({ icon: Icon, label, keys, pressed, main, disabled, onClick }: ControlProps): ReactNode {
   return (
     <button
       type="button"
       title={keys === undefined || isShortcutDisabled(keys) ? label : `${label} (${keyText(keys)})`}
       aria-pressed={pressed}
-      data-main={main}
+      className={clsx(
+        CONTROL,
+        main
+          ? "max-sm:flex-[1_0_30%] sm:text-smaller"
+          : "text-smallest max-sm:order-1 max-sm:flex-[1_0_20%] sm:text-smaller",
+      )}
       disabled={disabled}
       // Keep clicks from moving keyboard focus.
       onMouseDown={(event) => event.preventDefault()}
       onClick={onClick}
     >
-      <Icon aria-hidden />
-      <span>{label}</span>
+      <Icon size="1.7em" aria-hidden />
+      <span className={clsx(main && "max-sm:hidden")}>{label}</span>
     </button>
   );
 }
@@ -60,7 +72,13 @@ export function Controls(): ReactNode {
   const off = { disabled: !connected };
   const main = { ...off, main: true };
   return (
-    <footer className="console-controls" aria-label={w.controls}>
+    <footer
+      className={clsx(
+        "flex flex-none justify-center gap-x-[0.3em] border-t border-line bg-bg2 px-[0.6em] py-[0.4em]",
+        "max-sm:flex-wrap",
+      )}
+      aria-label={w.controls}
+    >
       <Control
         icon={Undo2}
         label={w.undo}

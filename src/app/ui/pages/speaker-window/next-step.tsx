@@ -13,13 +13,15 @@ export function NextStep(): ReactNode {
   const { nextStep, nextSlide, deckEnd } = consoleMessages();
   if (next === undefined) return null;
   return (
-    <Section title={next?.isNewSlide ? nextSlide : nextStep} className="console-next">
+    <Section title={next?.isNewSlide ? nextSlide : nextStep} className="max-[1000px]:-order-1">
       <div data-next-step>
         {next?.isNewSlide && next.title !== next.sentence && (
           <h3 className="font-bold">{withCodeSpans(next.title)}</h3>
         )}
         <p className="text-larger">{next ? withCodeSpans(short(next.sentence)) : deckEnd}</p>
-        {next && <small>{withCodeSpans(short(next.more))}</small>}
+        {next && (
+          <small className="block text-smaller font-normal text-mut">{withCodeSpans(short(next.more))}</small>
+        )}
       </div>
     </Section>
   );

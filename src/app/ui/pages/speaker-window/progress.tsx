@@ -4,6 +4,7 @@ import { Markdown } from "../../core/components/markdown";
 import { useConsoleStore } from "./console-store";
 import { consoleMessages } from "./messages";
 import { Section } from "./section";
+import { CountRow } from "./count-row";
 
 export function Progress(): ReactNode {
   const goals = useConsoleStore(({ board }) => board?.goals);
@@ -11,16 +12,12 @@ export function Progress(): ReactNode {
   if (goals === undefined || stageState === null || stageState.alone === 0) return null;
   const { met = [], solved = 0, alone } = stageState;
   return (
-    <Section title={consoleMessages().progress(solved, alone)} className="console-results">
-      <ol data-counted>
+    <Section title={consoleMessages().progress(solved, alone)}>
+      <ol>
         {goals.checks.map(({ text }, i) => (
-          <li key={text} data-right={met[i] === alone}>
-            <div>
-              <Markdown text={text} />
-            </div>
-            <i style={{ width: `${(100 * (met[i] ?? 0)) / alone}%` }} aria-hidden />
-            <b>{met[i] ?? 0}</b>
-          </li>
+          <CountRow key={text} count={met[i] ?? 0} max={alone} isRight={met[i] === alone}>
+            <Markdown text={text} />
+          </CountRow>
         ))}
       </ol>
     </Section>

@@ -7,6 +7,7 @@ import { Markdown } from "../../core/components/markdown";
 import { sendStageCommand, useConsoleStore } from "./console-store";
 import { consoleMessages } from "./messages";
 import { Section } from "./section";
+import { CountRow } from "./count-row";
 
 export function QuizResults(): ReactNode {
   const question = useConsoleStore((state) => state.board?.question ?? null);
@@ -19,30 +20,24 @@ export function QuizResults(): ReactNode {
   const missing = all - stageState.answered;
   const maxCount = Math.max(1, ...stageState.counts);
   return (
-    <Section
-      title={all > 0 ? `${title} · ${answered(stageState.answered, all)}` : title}
-      className="console-results"
-    >
+    <Section title={all > 0 ? `${title} · ${answered(stageState.answered, all)}` : title}>
       <Markdown text={question.text} />
-      <ol data-counted={all > 0}>
+      <ol>
         {question.answers.map((answer, i) => (
-          <li key={answer} data-right={i === right}>
-            <div>
-              {isSlide && <strong>{answerLetter(i)}</strong>}
-              <Markdown text={answer} />
-              {i === right && <Check aria-label={isRight} />}
-            </div>
-            {all > 0 && (
-              <>
-                <i style={{ width: `${(100 * (stageState.counts[i] ?? 0)) / maxCount}%` }} aria-hidden />
-                <b>{stageState.counts[i] ?? 0}</b>
-              </>
-            )}
-          </li>
+          <CountRow
+            key={answer}
+            count={all > 0 ? (stageState.counts[i] ?? 0) : undefined}
+            max={maxCount}
+            isRight={i === right}
+          >
+            {isSlide && <strong>{answerLetter(i)}</strong>}
+            <Markdown text={answer} />
+            {i === right && <Check size="1.1em" className="text-good" aria-label={isRight} />}
+          </CountRow>
         ))}
       </ol>
       {all > 0 && (
-        <footer>
+        <footer className="flex flex-wrap items-center gap-x-[1em] gap-y-[0.4em] text-mut">
           <Button
             tone="primary"
             disabled={stageState.shown || stageState.answered === 0}

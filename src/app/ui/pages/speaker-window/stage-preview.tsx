@@ -19,14 +19,26 @@ export function StagePreview({ children }: { readonly children?: ReactNode }): R
   return (
     <figure
       ref={frame}
-      className="console-preview"
+      // It shrinks to make space for the cards below, and the stage adapts to the new height.
+      className="relative min-h-[14em] overflow-hidden rounded-md border border-line [&_.react-flow\_\_attribution]:hidden"
       aria-label={consoleMessages().picture}
       style={{ aspectRatio: ratio }}
     >
-      {children === undefined && <p role="status">{consoleMessages().coming}</p>}
+      {children === undefined && (
+        <p
+          role="status"
+          className="absolute inset-0 m-auto grid max-w-[26em] place-content-center text-center text-balance text-mut"
+        >
+          {consoleMessages().coming}
+        </p>
+      )}
       {children !== undefined && scale > 0 && (
         <WindowSizeOverride value={[width, height]}>
-          <div inert style={{ width, height, transform: `scale(${scale})` }}>
+          <div
+            inert
+            className="absolute top-0 left-0 origin-top-left"
+            style={{ width, height, transform: `scale(${scale})` }}
+          >
             {children}
           </div>
         </WindowSizeOverride>

@@ -11,6 +11,18 @@ import { currentRecording } from "../../core/scene/displayed-scene";
 import { useConsoleStore } from "./console-store";
 import { consoleMessages } from "./messages";
 import { Section } from "./section";
+import { styled } from "../../core/components/styled";
+
+const Row = styled(
+  "li",
+  "flex items-baseline justify-between gap-[1em] border-line py-[0.35em] text-mut not-first:border-t",
+  "aria-[current]:font-semibold aria-[current]:text-ink",
+);
+
+const Time = styled(
+  "span",
+  "flex-none font-mono text-smaller font-medium text-dim in-aria-[current]:text-gold",
+);
 
 const MAX_CAPTIONS = 5;
 const MINUTE = 60_000_000;
@@ -33,7 +45,7 @@ function Countdown({ at }: { readonly at: number }): ReactNode {
       }),
     [at],
   );
-  return <span ref={shown} translate="no" />;
+  return <Time ref={shown} translate="no" />;
 }
 
 /** The steps after `shown`: those that the stage has recorded, then those that the lookahead has found. */
@@ -61,22 +73,24 @@ export function UpcomingCaptions(): ReactNode {
   const isEmpty = next.length === 0;
   const quiet = isEmpty && span > MINUTE;
   return (
-    <Section title={title} className="console-next">
+    <Section title={title} className="max-[1000px]:-order-1">
       <ol hidden={isEmpty && narrated === null}>
         {narrated && (
-          <li aria-current="step">
+          <Row aria-current="step">
             <p>
               {narrated.sentence}
-              {narrated.more !== "" && <small>{narrated.more}</small>}
+              {narrated.more !== "" && (
+                <small className="block text-smaller font-normal text-mut">{narrated.more}</small>
+              )}
             </p>
-            <span>{now}</span>
-          </li>
+            <Time>{now}</Time>
+          </Row>
         )}
         {next.map((caption) => (
-          <li key={caption.id} data-foretold={caption.key}>
+          <Row key={caption.id} data-foretold={caption.key}>
             <p>{formatCaption(caption).sentence}</p>
             <Countdown at={caption.at} />
-          </li>
+          </Row>
         ))}
       </ol>
       {quiet && <p>{nothing(spanText(span))}</p>}
@@ -104,10 +118,10 @@ export function PastCaptions(): ReactNode {
           .slice(-MAX_CAPTIONS)
           .toReversed()
           .map((caption) => (
-            <li key={caption.id}>
+            <Row key={caption.id}>
               <p>{formatCaption(caption).sentence}</p>
-              <span>{clockText(caption.at - opened)}</span>
-            </li>
+              <Time>{clockText(caption.at - opened)}</Time>
+            </Row>
           ))}
       </ol>
     </Section>

@@ -1,4 +1,5 @@
 /** The gap chart. Lines are SVG that stretches with the dock; labels are HTML and keep their size. */
+import { clsx } from "clsx";
 import { useRef } from "react";
 import type { ReactNode } from "react";
 import type { GapView } from "../../../../scene/gap/types";
@@ -11,8 +12,9 @@ import { countTicks, placeOf, scaleOf, stepPath, timeTicks, type Scale, type Siz
 import { goToMark, Scrubber } from "./scrubber";
 import { intervalLabels } from "./table";
 import { UsersRow } from "./users-row";
+import { RowName } from "./row-name";
 
-/** Margin left of the plot, in em (see `.gap-chart`). */
+/** Margin left of the plot, in em (see `Chart`). */
 const GUTTER = 4;
 
 interface LayerProps {
@@ -28,7 +30,12 @@ function Lines({
   const actual = stepPath(curve, "actual", scale);
   const believed = stepPath(curve, "believed", scale);
   return (
-    <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden>
+    <svg
+      className="absolute inset-0 size-full overflow-visible"
+      viewBox="0 0 100 100"
+      preserveAspectRatio="none"
+      aria-hidden
+    >
       {/* The next area covers this one except where believed exceeds actual. */}
       <path className="gap-unnoticed" d={`${believed}V100H0Z`} />
       <path className="gap-available" d={`${actual}V100H0Z`} />
@@ -57,7 +64,10 @@ function IntervalLabels({ view, scale, size }: LayerProps & { readonly size: Siz
       label && (
         <span
           key={i}
-          className="gap-stretch"
+          className={clsx(
+            "absolute -translate-y-1/2 text-center",
+            key === "unnoticed" ? "font-semibold text-bad" : "font-medium",
+          )}
           data-stretch={key}
           style={{ ...placeOf(scale, stretch), top: `${middle}%` }}
           aria-hidden
@@ -81,12 +91,12 @@ function TimeAxis({ view, scale, size }: LayerProps & { readonly size: Size }): 
     .filter(Boolean)
     .join(" · ");
   return (
-    <div className="gap-axis">
+    <div className="gap-axis h-[1.3em] flex-none text-right text-mut">
       {timeTicks(to - origin, size).map((tick) => {
         const [label, x] = [exactSpanText(tick), scale.x(origin + tick)];
         return (
           x + scale.widthOf(label) / 2 < 100 - scale.widthOf(note) && (
-            <span key={tick} style={{ left: `${x}%` }} aria-hidden>
+            <span key={tick} className="absolute -translate-x-1/2" style={{ left: `${x}%` }} aria-hidden>
               {label}
             </span>
           )
@@ -105,14 +115,18 @@ export function Chart({ view }: { readonly view: GapView }): ReactNode {
   const marks = marksOf(view);
   const placed = placeMarks(marks, scale, (-100 * GUTTER) / size.width);
   return (
-    <div className="gap-chart">
-      <div className="gap-marks">
+    <div className="ml-[3.4em] flex flex-1 flex-col *:relative">
+      <div className="mb-[0.5em] h-[1.5em] min-h-6 flex-none">
         {placed.map(
           ({ mark, label }) =>
             label && (
               <button
                 key={mark.at}
                 type="button"
+                className={clsx(
+                  "absolute h-full rounded-sm font-medium hover:underline",
+                  !mark.caption && "text-gold",
+                )}
                 data-gap-mark={mark.caption?.key ?? "action"}
                 style={{ left: `${label.left}%`, width: `${label.width}%` }}
                 title={mark.caption ? formatCaption(mark.caption).sentence : mark.words}
@@ -123,14 +137,20 @@ export function Chart({ view }: { readonly view: GapView }): ReactNode {
             ),
         )}
       </div>
-      <div ref={plot} className="gap-plot">
+      <div ref={plot} className="gap-plot mb-[0.25em] min-h-[3em] flex-1">
         {countTicks(scale.top, size).map((tick) => (
-          <span key={tick} className="gap-name" style={{ top: `${scale.y(tick)}%` }} aria-hidden>
+          <RowName key={tick} style={{ top: `${scale.y(tick)}%` }} aria-hidden>
             {tick}
-          </span>
+          </RowName>
         ))}
         <Lines view={view} scale={scale} marks={placed} />
-        {view.time < view.now && <i className="gap-cursor" style={{ left: `${scale.x(view.time)}%` }} />}
+        {/* Dims everything after the viewed instant. */}
+        {view.time < view.now && (
+          <i
+            className="absolute -inset-0.5 -top-[0.45em] border-l-3 border-gold bg-bg2/45"
+            style={{ left: `${scale.x(view.time)}%` }}
+          />
+        )}
         <IntervalLabels view={view} scale={scale} size={size} />
         <Scrubber view={view} marks={marks} />
       </div>

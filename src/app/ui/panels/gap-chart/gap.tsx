@@ -1,4 +1,5 @@
 /** Desired, reported and running replicas of one workload over time, with its availability to users. */
+import { clsx } from "clsx";
 import { ChevronDown } from "lucide-react";
 import { memo, useDeferredValue, useState } from "react";
 import type { ReactNode } from "react";
@@ -19,6 +20,12 @@ import { useGap } from "./use-gap";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 import "./gap.css";
 
+/** The chart is sized in em. 1em is the smallest size legible from the back row. */
+const PANEL = clsx(
+  "gap relative flex h-full flex-col overflow-x-hidden overflow-y-auto bg-bg2 px-[1em] pt-[0.25em] pb-[0.1em]",
+  "text-(length:--em)/[1.3] whitespace-nowrap contain-strict",
+);
+
 /** Special values of the range picker. Its other values are branch ids. */
 const RECENT = "recent";
 const WHOLE = "whole";
@@ -33,16 +40,29 @@ interface PickerProps {
   readonly label: string;
   readonly value: string;
   readonly options: readonly (readonly [value: string, words: string])[];
+  readonly className: string;
   readonly onChange: (value: string) => void;
 }
 
 /** Renders the selection as text, so that it sizes to its content and appears in exported images. */
-function Picker({ label, value, options, onChange }: PickerProps): ReactNode {
+function Picker({ label, value, options, className, onChange }: PickerProps): ReactNode {
   return (
-    <span className="gap-picker">
-      <span aria-hidden>{options.find(([one]) => one === value)?.[1]}</span>
+    <span
+      className={clsx(
+        "relative flex min-h-6 items-center gap-[0.15em] rounded-sm outline-gold has-focus-visible:outline-2",
+        className,
+      )}
+    >
+      <span className="max-w-[min(20em,48vw)] truncate" aria-hidden>
+        {options.find(([one]) => one === value)?.[1]}
+      </span>
       <ChevronDown size="1em" {...OMIT_FROM_PICTURES} aria-hidden />
-      <select aria-label={label} value={value} onChange={(event) => onChange(event.target.value)}>
+      <select
+        className="absolute inset-0 size-full cursor-pointer bg-bg2 opacity-0"
+        aria-label={label}
+        value={value}
+        onChange={(event) => onChange(event.target.value)}
+      >
         {options.map(([one, words]) => (
           <option key={one} value={one}>
             {words}
@@ -75,7 +95,7 @@ const Tables = memo(function Tables({ view, otherName }: ViewProps): ReactNode {
 function Legend({ view, otherName }: ViewProps): ReactNode {
   const words = gapMessages();
   return (
-    <ul className="gap-legend">
+    <ul className="gap-legend ml-auto flex flex-wrap items-center gap-x-[1em]">
       {SERIES.map((name) => (
         <li key={name} data-series={name}>
           {words[name]} <b>{view.curve.current[name]}</b>
@@ -118,14 +138,15 @@ export function Gap(): ReactNode {
       showsSystem || id === view.workload || !isInSystemNamespace({ namespace: id.split("/")[1] ?? "" }),
   );
   return (
-    <div className="gap" data-gap={view.workload}>
-      <div className="gap-head">
-        <div className="gap-title">
+    <div className={PANEL} data-gap={view.workload}>
+      <div className="flex flex-wrap items-center gap-x-[1em]">
+        <div className="flex items-center gap-[0.35em] text-larger font-semibold">
           {words.replicasOf}
           <Picker
             label={words.replicasOf}
             value={view.workload}
             options={workloads.map((id) => [id, nameOf(id, workloads)])}
+            className="font-mono"
             onChange={pickWorkload}
           />
         </div>
@@ -137,6 +158,7 @@ export function Gap(): ReactNode {
             [WHOLE, words.whole],
             ...others.map((one) => [String(one.id), words.against(branchName(one))] as const),
           ]}
+          className="text-mut"
           onChange={pickRange}
         />
         <Legend view={view} otherName={otherName} />

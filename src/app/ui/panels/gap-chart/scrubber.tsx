@@ -62,7 +62,7 @@ export function Scrubber({
   const numbers = SERIES.map((name) => `${words[name]} ${curve.current[name]}`).join(", ");
   return (
     <div
-      className="gap-scrubber"
+      className="absolute inset-0 cursor-pointer"
       role="slider"
       tabIndex={0}
       aria-label={words.chart}

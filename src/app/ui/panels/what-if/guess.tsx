@@ -35,17 +35,18 @@ export function GuessPrompt(): ReactNode {
   if (past === null) return null;
   const question = (isAboutResponses(subject) ? words.guessOutage : words.guess)(nameOf(workload));
   return (
-    <div className="guess-prompt" ref={intoView}>
-      <p>{question}</p>
-      <TimeAxis length={length} />
+    <div className="mt-[1.5em] grid max-w-[46em] justify-items-start gap-[2em]" ref={intoView}>
+      <p className="text-larger font-semibold">{question}</p>
+      <TimeAxis length={length} className="-mb-[1.6em] w-full text-smaller text-mut" />
       <TimeLine
         length={length}
         label={question}
         defaultTime={length / 2}
         labelAt={(time) => words.guessHere(formatMinutesSeconds(time))}
         choose={guess}
+        className="h-[2.4em] w-full"
       >
-        <i data-fare="none" className="grid place-items-center not-italic" style={{ flexGrow: 1 }}>
+        <i data-fare="none" className="grid grow place-items-center rounded-sm not-italic">
           {text.top.guessHere}
         </i>
       </TimeLine>
@@ -66,5 +67,5 @@ export function GuessResult(): ReactNode {
     end === undefined
       ? words.never(exactSpanText(now?.length ?? DEFAULT_SCENARIO_DURATION))
       : exactSpanText(end);
-  return <p className="from">{words.guessed(exactSpanText(guess), real)}</p>;
+  return <p className="basis-full text-mut">{words.guessed(exactSpanText(guess), real)}</p>;
 }

@@ -10,6 +10,7 @@ import { MenuButton } from "../../core/components/menu-button";
 import { scenarioMessages } from "../../../i18n/scenarios";
 import { currentScene } from "../../core/scene/cluster-store";
 import { isKnob, useScenarios, openWhatIf, type Subject } from "../../core/session/scenarios";
+import { Heading } from "./parts";
 
 export const nameOf = (workload: string): string => workload.split("/").at(-1) ?? "";
 
@@ -29,7 +30,7 @@ function InlineSelect<T extends string>({
 }: InlineSelectProps<T>): ReactNode {
   const label = options.find((one) => one.value === value)?.label ?? value;
   const trigger = (
-    <Button className="question-picker">
+    <Button className="text-[1em]! font-semibold whitespace-normal">
       {label}
       {end}
       <ChevronDown size={18} aria-hidden />
@@ -64,7 +65,7 @@ export function QuestionPicker(): ReactNode {
     label: isKnob(value) ? `${nameOf(workloadFor(value))} ${words.knobs[value]}` : words.questions[value],
   }));
   return (
-    <h2>
+    <Heading>
       {words.whatIf}{" "}
       {isKnob(subject) && (
         <InlineSelect<string>
@@ -81,6 +82,6 @@ export function QuestionPicker(): ReactNode {
         end="?"
         choose={(chosen) => void openWhatIf(chosen, isKnob(chosen) ? workloadFor(chosen) : undefined)}
       />
-    </h2>
+    </Heading>
   );
 }

@@ -1,4 +1,5 @@
 /** A timeline on which the user picks an instant. */
+import { clsx } from "clsx";
 import { useState } from "react";
 import type { KeyboardEvent, MouseEvent, ReactNode } from "react";
 
@@ -11,6 +12,11 @@ export function formatMinutesSeconds(micros: number): string {
 /** Step per arrow key press, as a fraction of the length. */
 const ARROW_STEP = 1 / 20;
 
+const POINTED = clsx(
+  "absolute bottom-full left-1/2 -translate-x-1/2 rounded-sm bg-ink px-[0.6em] py-[0.2em]",
+  "font-mono text-smallest font-semibold whitespace-nowrap text-bg",
+);
+
 interface TimeLineProps {
   readonly length: number;
   readonly label: string;
@@ -19,6 +25,7 @@ interface TimeLineProps {
   /** Returns the label for the hovered time. */
   readonly labelAt: (time: number) => string;
   readonly choose: (time: number) => void;
+  readonly className: string;
   readonly children?: ReactNode;
 }
 
@@ -28,6 +35,7 @@ export function TimeLine({
   defaultTime,
   labelAt,
   choose,
+  className,
   children,
 }: TimeLineProps): ReactNode {
   const [pointed, setPointed] = useState<number | null>(null);
@@ -46,7 +54,7 @@ export function TimeLine({
   return (
     <button
       type="button"
-      className="scenario-strip"
+      className={clsx("scenario-strip relative flex", className)}
       aria-label={`${label}: ${labelAt(pointed ?? defaultTime)}`}
       onKeyDown={onKey}
       onBlur={() => setPointed(null)}
@@ -56,8 +64,12 @@ export function TimeLine({
     >
       {children}
       {pointed !== null && (
-        <span className="pointed" style={{ left: `${(100 * pointed) / length}%` }} aria-hidden>
-          <b>{labelAt(pointed)}</b>
+        <span
+          className="pointer-events-none absolute -inset-y-[0.35em] -ml-px w-0.75 bg-ink"
+          style={{ left: `${(100 * pointed) / length}%` }}
+          aria-hidden
+        >
+          <b className={POINTED}>{labelAt(pointed)}</b>
         </span>
       )}
     </button>

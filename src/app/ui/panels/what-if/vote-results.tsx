@@ -1,4 +1,5 @@
 /** Results of the faults that a class voted for, one strip per answer. Replaces the stage. */
+import { clsx } from "clsx";
 import { X } from "lucide-react";
 import type { ReactNode } from "react";
 import type { Scenario } from "../../../../engine/scenarios/experiment";
@@ -12,8 +13,9 @@ import { Status } from "./status";
 import { GrowingStrip, Strip } from "./strip";
 import { closeLayer } from "../../core/navigation/navigation";
 import { useWorkFlags } from "../../core/hooks/use-work-flags";
-import "./scenarios.css";
-import "./vote-results.css";
+import { CROWDED, Detail, Heading, Lead, ListRow, Panel, StatusLine } from "./parts";
+
+const STRIP = "h-[2.2em] max-[700px]:col-span-full";
 
 interface RowProps {
   readonly variation: Scenario;
@@ -30,27 +32,35 @@ function Row({ variation, count }: RowProps): ReactNode {
   const isOwn = count === undefined && breaking?.own === id;
   const begins = steps[0]?.after ?? 0;
   return (
-    <li data-future={id} data-finding={result?.finding.key} data-own={isOwn || undefined}>
-      {count !== undefined && <b className="count">{count}×</b>}
-      <p>
-        <b>{name}</b>
-        <small>
+    <ListRow
+      className={clsx(
+        "max-h-[6em] flex-auto max-[700px]:grid-cols-[auto_1fr] max-[700px]:gap-x-[0.8em]",
+        count === undefined ? "grid-cols-[minmax(10em,40%)_1fr]" : "grid-cols-[2em_minmax(10em,40%)_1fr]",
+      )}
+      data-future={id}
+      data-finding={result?.finding.key}
+    >
+      {count !== undefined && <b className="count text-largest font-semibold tabular-nums">{count}×</b>}
+      <p className={clsx("max-[700px]:first:col-span-full", isOwn && "border-l-4 border-gold pl-[0.6em]")}>
+        <Lead className="text-larger">{name}</Lead>
+        <Detail>
           {[isOwn ? words.yours : "", result ? findingText(result.finding) : busy && words.waiting]
             .filter(Boolean)
             .join(" · ")}
-        </small>
+        </Detail>
       </p>
       {result ? (
         <Strip
           result={result}
           label={name}
+          className={STRIP}
           // There is nothing to see before the fault is injected.
           enter={(after) => attempt(words.open, enterScenario(result, Math.max(after, begins)))}
         />
       ) : (
-        <GrowingStrip variation={variation} />
+        <GrowingStrip variation={variation} className={STRIP} />
       )}
-    </li>
+    </ListRow>
   );
 }
 
@@ -68,34 +78,34 @@ export function VoteResults(): ReactNode {
   const rest = variations.length - rows.length;
   const flags = useWorkFlags(["shows-scenarios", "shows-vote-results"]);
   return (
-    <section
+    <Panel
       ref={flags}
-      className="scenarios survived"
+      className="survived flex flex-col"
       aria-label={words.title}
       data-busy={busy || undefined}
     >
-      <header>
-        <h2>{isClass ? words.survived : words.survives}</h2>
-        <p className="progress">
+      <header className="flex items-center gap-[0.6em]">
+        <Heading>{isClass ? words.survived : words.survives}</Heading>
+        <StatusLine>
           <Status result={isClass ? words.chosen(answered, Math.max(answered, devices)) : ""} />
-        </p>
+        </StatusLine>
         {rest > 0 && !busy && (
           <Button onClick={() => attempt(words.title, runAllScenarios())}>{words.rest(rest)}</Button>
         )}
-        <Button icon label={words.close} onClick={() => closeLayer("what-if")}>
+        <Button icon className="w-[2.1em]" label={words.close} onClick={() => closeLayer("what-if")}>
           <X size={18} />
         </Button>
       </header>
       {error !== "" && <p role="alert">{error}</p>}
-      <ol data-counted={isClass || undefined}>
+      <ol className="mt-[0.6em] flex flex-auto flex-col" data-crowded={rows.length >= CROWDED || undefined}>
         {rows.map((variation) => (
           <Row key={variation.id} variation={variation} count={isClass ? countOf(variation) : undefined} />
         ))}
       </ol>
-      <footer>
+      <footer className="mt-auto flex flex-wrap items-center justify-between gap-x-[2em] gap-y-[0.4em] pt-[0.6em] text-mut">
         <Legend />
         {results.length > 0 && <p>{words.seeIt}</p>}
       </footer>
-    </section>
+    </Panel>
   );
 }

@@ -1,4 +1,5 @@
 /** The "What if" panel: all scenarios of one question and their effect on users. Replaces the stage. */
+import { clsx } from "clsx";
 import { X } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import type { ReactNode } from "react";
@@ -38,9 +39,12 @@ import { GrowingStrip, Strip } from "./strip";
 import { VoteResults } from "./vote-results";
 import { useReorderAnimation } from "./use-reorder-animation";
 import { closeLayer } from "../../core/navigation/navigation";
-import "./scenarios.css";
+import { CROWDED, Detail, Lead, ListRow, Panel, StatusLine } from "./parts";
 import { needsOwnMasters } from "../../../../engine/scenarios/questions";
 import { useWorkFlags } from "../../core/hooks/use-work-flags";
+
+/** On a phone, the parts of a row are stacked. */
+const COLUMNS = "border-b border-line min-[700px]:grid-cols-[minmax(7em,13%)_minmax(10em,38%)_1fr]";
 
 /** Progress, with buttons to stop or to run more scenarios. */
 function Progress(): ReactNode {
@@ -51,7 +55,7 @@ function Progress(): ReactNode {
   const msPerRun = runCount > 0 ? took / runCount : 0;
   const isChancy = subject !== "lose-pod workload" && results.length > 0;
   return (
-    <p className="progress">
+    <StatusLine>
       <Status result={words.finished(runCount, decimalText(took / 1000, 1))} />
       {busy && <Button onClick={stopScenarios}>{words.stop}</Button>}
       {!busy && isChancy && others.length === 0 && (
@@ -62,7 +66,7 @@ function Progress(): ReactNode {
           {words.all(variations.length, msPerRun > 0 ? exactSpanText(left * msPerRun * 1000) : "")}
         </Button>
       )}
-    </p>
+    </StatusLine>
   );
 }
 
@@ -73,36 +77,34 @@ function Row({ variation, result }: ScenarioRow): ReactNode {
   const [name, about] = scenarioLabel(variation.what);
   const more = isNow && name !== words.asNow ? words.asNow : about;
   return (
-    <li
-      className={batch.has(variation.id) ? "in-batch" : undefined}
-      data-future={result?.id}
-      data-finding={result?.finding.key}
-    >
-      <p className="lost">
-        <b>{name}</b>
-        {more !== "" && <small>{more}</small>}
+    <ListRow className={COLUMNS} data-future={result?.id} data-finding={result?.finding.key}>
+      <p>
+        <Lead className="font-mono text-smaller">{name}</Lead>
+        {more !== "" && <Detail>{more}</Detail>}
       </p>
       {result ? (
         <Strip
           result={result}
           label={name}
+          className="h-[1.6em]"
           guess={isNow ? (guess ?? undefined) : undefined}
           enter={(after) => attempt(words.open, enterScenario(result, after))}
         />
       ) : (
-        <GrowingStrip variation={variation} />
+        <GrowingStrip variation={variation} className="h-[1.6em]" />
       )}
-      <p className="follows">
-        {result && <b>{findingText(result.finding)}</b>}
-        <small>
+      {/* A verdict has two lines until the batch ends, to avoid layout shift. */}
+      <p className={clsx(batch.has(variation.id) && "grid h-[2.5em] min-w-0 content-center *:truncate")}>
+        {result && <Lead>{findingText(result.finding)}</Lead>}
+        <Detail>
           {result
             ? withUnbrokenUnits(
                 [...result.grounds.map(scenarioReasonText), chanceText(result, others)].join(" "),
               )
             : words.waiting}
-        </small>
+        </Detail>
       </p>
-    </li>
+    </ListRow>
   );
 }
 
@@ -113,17 +115,24 @@ function Rows({ rows }: { readonly rows: readonly ScenarioRow[] }): ReactNode {
   const words = scenarioMessages();
   return (
     <>
-      <div className="scenario-heads" aria-hidden>
+      <div
+        className={clsx(
+          COLUMNS,
+          "mt-[1em] grid items-center gap-x-[1.4em] pb-[0.3em]",
+          "font-semibold text-mut *:text-smallest max-[700px]:hidden",
+        )}
+        aria-hidden
+      >
         <span>{isKnob(subject) ? words.knobHeads[subject] : words.without[subject]}</span>
         <TimeAxis length={length} />
         <span>{isKnob(subject) || batch.size > 0 ? words.byValue : words.worstFirst}</span>
       </div>
-      <ol ref={list}>
+      <ol ref={list} data-crowded={rows.length >= CROWDED || undefined}>
         {rows.map((row) => (
           <Row key={row.variation.id} {...row} />
         ))}
       </ol>
-      <Legend />
+      <Legend className="mt-[0.9em]" />
     </>
   );
 }
@@ -149,17 +158,17 @@ export function WhatIf(): ReactNode {
   const show = (what: "table" | "ci"): void => setShown(shown === what ? "strips" : what);
   if (breaking !== null) return <VoteResults />;
   return (
-    <section
+    <Panel
       ref={section}
       tabIndex={-1}
-      className="scenarios"
+
       aria-label={words.title}
       data-busy={busy || undefined}
     >
-      <header ref={workFlags}>
+      <header ref={workFlags} className="flex flex-wrap items-center gap-x-[0.6em] gap-y-[0.5em]">
         <QuestionPicker />
         {!awaitsGuess && <Progress />}
-        <span className="ways">
+        <span className="ml-auto flex flex-none gap-[0.6em]">
           <Button onClick={() => show("table")} aria-pressed={shown === "table"}>
             {shown === "table" ? words.asStrips : words.asTable}
           </Button>
@@ -172,7 +181,7 @@ export function WhatIf(): ReactNode {
             <X size={18} />
           </Button>
         </span>
-        <p className="from">
+        <p className="basis-full text-mut">
           {what?.key === "set" && `${words.faults[what.fate](nameOf(workload))} `}
           {words.from(clockText(time - opened), spanText(variations[0]?.length ?? DEFAULT_SCENARIO_DURATION))}
         </p>
@@ -186,6 +195,6 @@ export function WhatIf(): ReactNode {
       )}
       {shown === "ci" && flags !== undefined && <CiLine flags={flags} />}
       {shown === "table" ? <ScenarioTable rows={rows} /> : rows.length > 0 && <Rows rows={rows} />}
-    </section>
+    </Panel>
   );
 }

@@ -5,6 +5,7 @@ import { testMessage, testSummary, testTitle } from "../../../../i18n/controller
 import { testResultMessages } from "../../../../i18n/test-results";
 import type { TestProgress } from "../../../../worker/protocol/controller-test";
 import { ResultList } from "./result-list";
+import { ResultsPanel, RunBar, Summary } from "./parts";
 
 export function ClassTestResults({ progress }: { readonly progress: TestProgress }): ReactNode {
   // A student may open another row, until the teacher does.
@@ -13,13 +14,13 @@ export function ClassTestResults({ progress }: { readonly progress: TestProgress
     setChoice({ teacher: progress.expanded, expanded: progress.expanded });
   const messages = testResultMessages();
   return (
-    <section className="test-results" aria-label={messages.title}>
+    <ResultsPanel aria-label={messages.title}>
       <ResultList
         progress={{ ...progress, expanded: choice.expanded }}
-        action={<small>{messages.ofTeacher}</small>}
+        action={<small className="text-smaller text-mut">{messages.ofTeacher}</small>}
         onExpand={(expanded) => setChoice({ ...choice, expanded })}
       />
-    </section>
+    </ResultsPanel>
   );
 }
 
@@ -27,11 +28,11 @@ export function ClassTestResults({ progress }: { readonly progress: TestProgress
 export function ClassTestRunBar({ result }: { readonly result: TestResult }): ReactNode {
   const messages = testResultMessages();
   return (
-    <section className="test-run-bar" aria-label={messages.title} data-test-run={result.id}>
+    <RunBar aria-label={messages.title} data-test-run={result.id}>
       <p role="status">
-        <b>{messages.testRun(testTitle(result.id))}</b> <span>{testSummary(result)}</span>
-        <small>{testMessage(result)}</small>
+        <b>{messages.testRun(testTitle(result.id))}</b> <Summary>{testSummary(result)}</Summary>
+        <small className="mt-[0.2em] block text-smaller/tight">{testMessage(result)}</small>
       </p>
-    </section>
+    </RunBar>
   );
 }

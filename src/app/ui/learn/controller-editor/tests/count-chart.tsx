@@ -1,9 +1,12 @@
 import type { ReactNode } from "react";
 import type { Chart } from "../../../../../engine/controller-tests/results";
 import { testResultMessages } from "../../../../i18n/test-results";
+import { styled } from "../../../core/components/styled";
 
 /** Two labels that are closer than this percentage of the height would overlap. */
 const MIN_LABEL_GAP = 22;
+
+const Label = styled("span", "absolute -translate-y-1/2 px-[0.5em] text-smaller whitespace-nowrap");
 
 /** A step chart of the actual and the wanted count. Labels are HTML, so that the plot can stretch. */
 export function CountChart({ points }: { readonly points: Chart }): ReactNode {
@@ -20,17 +23,31 @@ export function CountChart({ points }: { readonly points: Chart }): ReactNode {
     all.slice(0, i).every((other) => Math.abs(y(other) - y(count)) >= MIN_LABEL_GAP),
   );
   return (
-    <div className="count-chart" role="img" aria-label={messages.chart(highest, last.have, last.wanted)}>
-      <svg viewBox="0 0 104 100" preserveAspectRatio="none">
-        <path d={path("wanted")} />
-        <path d={path("have")} data-actual />
+    <div
+      className="relative my-[0.5em] mr-[5.4em] ml-[1.6em] h-[4.4em] text-mut"
+      role="img"
+      aria-label={messages.chart(highest, last.have, last.wanted)}
+    >
+      <svg
+        className="size-full overflow-visible"
+        fill="none"
+        viewBox="0 0 104 100"
+        preserveAspectRatio="none"
+      >
+        <path
+          d={path("wanted")}
+          className="stroke-current stroke-2"
+          strokeDasharray="6 5"
+          vectorEffect="non-scaling-stroke"
+        />
+        <path d={path("have")} className="stroke-(--verdict) stroke-3" vectorEffect="non-scaling-stroke" />
       </svg>
       {ticks.map((count) => (
-        <span key={count} style={{ top: `${y(count)}%`, right: "100%" }}>
+        <Label key={count} style={{ top: `${y(count)}%`, right: "100%" }}>
           {count}
-        </span>
+        </Label>
       ))}
-      <span style={{ top: `${y(last.wanted)}%`, left: "100%" }}>{messages.wanted}</span>
+      <Label style={{ top: `${y(last.wanted)}%`, left: "100%" }}>{messages.wanted}</Label>
     </div>
   );
 }

@@ -6,7 +6,7 @@ import { inputErrorText, testMessage, testSummary, testTitle } from "../../../..
 import { testResultMessages } from "../../../../i18n/test-results";
 import type { TestProgress, TestRunError } from "../../../../worker/protocol/controller-test";
 import { TestRow } from "./test-row";
-import "./tests.css";
+import { ACTIONS, Note } from "./parts";
 
 function errorText(error: TestRunError): string {
   const messages = testResultMessages();
@@ -62,8 +62,8 @@ export function ResultList({ progress, action, note, onExpand, onShow }: ResultL
   const selected = selectedResult(progress)?.id;
   return (
     <>
-      <header className="test-actions">
-        <h2>{heading}</h2>
+      <header className={ACTIONS}>
+        <h2 className="flex-auto text-largest font-semibold">{heading}</h2>
         {action}
       </header>
       <div role="log" className="sr-only">
@@ -72,12 +72,12 @@ export function ResultList({ progress, action, note, onExpand, onShow }: ResultL
       </div>
       {note}
       {problem && (
-        <p className="test-note" role="alert" data-state="failed">
+        <Note role="alert" data-state="failed">
           {problem}
-        </p>
+        </Note>
       )}
       {!startupFailure && (
-        <ol>
+        <ol className="[[data-outdated]~&]:*:[--verdict:var(--mut)]!">
           {TEST_IDS.map((id) => (
             <TestRow
               key={id}

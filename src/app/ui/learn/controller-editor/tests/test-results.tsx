@@ -11,19 +11,20 @@ import { progressOf } from "./report";
 import { ResultList, selectedResult } from "./result-list";
 import { leaveTests, showRun } from "./show-run";
 import { countPassed, expandTest, stopTests, useTests } from "./store";
+import { ACTIONS, Note, ResultsPanel } from "./parts";
 
 function NextExercise(): ReactNode {
   const next = EXERCISE_CHOICES[EXERCISE_CHOICES.indexOf(useExercise()) + 1];
   const messages = testResultMessages();
   return (
-    <div className="test-note test-actions" data-state="passed">
+    <Note as="div" className={ACTIONS} data-state="passed">
       <p>{messages.allPassed}</p>
       {next && (
         <Button tone="primary" onClick={() => openController(next)}>
           {next === "own" ? messages.own : messages.next}
         </Button>
       )}
-    </div>
+    </Note>
   );
 }
 
@@ -65,15 +66,15 @@ export function TestResults({ source, onRerun }: TestResultsProps): ReactNode {
     <Button onClick={leaveTests}>{messages.toCluster}</Button>
   );
   const note = isOutdated && (
-    <div className="test-note test-actions" data-outdated>
+    <Note as="div" className={ACTIONS} data-outdated>
       <p role="status">{messages.outdated}</p>
       <Button onClick={onRerun}>{messages.again}</Button>
-    </div>
+    </Note>
   );
   return (
-    <section ref={panel} className="test-results" aria-label={messages.title} tabIndex={-1}>
+    <ResultsPanel ref={panel} aria-label={messages.title} tabIndex={-1}>
       <ResultList progress={progress} action={action} note={note} onExpand={expandTest} onShow={show} />
       {!isOutdated && countPassed(finished) === TEST_IDS.length && <NextExercise />}
-    </section>
+    </ResultsPanel>
   );
 }

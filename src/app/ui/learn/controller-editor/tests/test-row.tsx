@@ -1,3 +1,4 @@
+import { clsx } from "clsx";
 import { useState, type ReactNode } from "react";
 import type { TestId, TestResult } from "../../../../../engine/controller-tests/results";
 import { publicBug, testHint, testMessage, testSummary, testTitle } from "../../../../i18n/controller-tests";
@@ -6,8 +7,14 @@ import type { TestProgress } from "../../../../worker/protocol/controller-test";
 import { Button, ignoreDoubleClick } from "../../../core/components/button";
 import { intoView } from "../../../core/hooks/into-view";
 import { CountChart } from "./count-chart";
+import { ACTIONS, Note, VERDICT } from "./parts";
 
 const MARKS = { passed: "✓", failed: "✗", waiting: "·", skipped: "–" } as const;
+
+const TOGGLE = clsx(
+  "flex w-full items-baseline gap-[0.5em] rounded-em-md px-[0.6em] py-[0.2em] text-start wrap-normal",
+  "enabled:hover:bg-card disabled:text-mut disabled:opacity-100 phone:py-2.5",
+);
 
 interface DetailsProps extends Pick<TestProgress, "exercise"> {
   readonly result: TestResult;
@@ -21,10 +28,13 @@ function Details({ result, exercise, onShow }: DetailsProps): ReactNode {
   // A crash of the code is not the bug that the test looks for.
   const hasAdvice = !result.passed && result.violation.key !== "crashed";
   return (
-    <div className="test-details" ref={intoView}>
+    <div
+      className="test-details grid gap-[0.5em] pr-[0.6em] pb-[0.6em] pl-[2.2em] text-smaller"
+      ref={intoView}
+    >
       <p>{testMessage(result)}</p>
       {hasAdvice && result.chart && <CountChart points={result.chart} />}
-      <div className="test-actions">
+      <div className={ACTIONS}>
         {onShow && (
           <Button tone="primary" onClick={ignoreDoubleClick(onShow)}>
             {messages.show}
@@ -35,20 +45,16 @@ function Details({ result, exercise, onShow }: DetailsProps): ReactNode {
             <Button aria-expanded={showsHint} onClick={() => setShowsHint(!showsHint)}>
               {messages.hint}
             </Button>
-            <small>
+            <small className="text-smaller text-mut">
               {bug.intro}{" "}
-              <a href={bug.url} target="_blank" rel="noreferrer">
+              <a className="underline" href={bug.url} target="_blank" rel="noreferrer">
                 {bug.label}
               </a>
             </small>
           </>
         )}
       </div>
-      {showsHint && (
-        <p className="test-note" ref={intoView}>
-          {testHint(result.id, exercise)}
-        </p>
-      )}
+      {showsHint && <Note ref={intoView}>{testHint(result.id, exercise)}</Note>}
     </div>
   );
 }
@@ -65,12 +71,35 @@ export function TestRow({ id, result, running, isExpanded, onToggle, ...details 
   const state = result ? (result.passed ? "passed" : "failed") : unfinished;
   const stateText = testResultMessages().states[state];
   return (
-    <li data-test={id} data-state={state}>
-      <button type="button" disabled={!result} aria-expanded={isExpanded} onClick={onToggle}>
-        <b aria-hidden>{MARKS[state]}</b>
+    <li
+      className={clsx(
+        VERDICT,
+        "rounded-em-lg border-2",
+        result && isExpanded ? "border-(--verdict) bg-card" : "border-transparent",
+      )}
+      data-test={id}
+      data-state={state}
+    >
+      <button
+        type="button"
+        className={TOGGLE}
+        disabled={!result}
+        aria-expanded={isExpanded}
+        onClick={onToggle}
+      >
+        <b className="w-[1em] flex-none text-center text-(--verdict,var(--mut))" aria-hidden>
+          {MARKS[state]}
+        </b>
         <span>{testTitle(id)}</span>
         {result && <span className="sr-only">{stateText}</span>}
-        <small>{result ? testSummary(result) : stateText}</small>
+        <small
+          className={clsx(
+            "ml-auto text-end text-smaller",
+            state === "failed" ? "text-(--verdict)" : "text-mut",
+          )}
+        >
+          {result ? testSummary(result) : stateText}
+        </small>
       </button>
       {result && isExpanded && <Details result={result} {...details} />}
     </li>

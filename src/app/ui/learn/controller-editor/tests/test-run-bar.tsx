@@ -5,7 +5,7 @@ import { Button } from "../../../core/components/button";
 import { showTests } from "../../../core/navigation/controller";
 import { useIsOpen } from "../../../core/navigation/navigation";
 import { leaveTests, useShownResult } from "./show-run";
-import "./tests.css";
+import { RunBar, Summary } from "./parts";
 
 /** A bar indicating that the stage shows a test's run, with controls to leave the run. */
 export function TestRunBar(): ReactNode {
@@ -14,14 +14,14 @@ export function TestRunBar(): ReactNode {
   const messages = testResultMessages();
   if (result === undefined || showsTests) return null;
   return (
-    <section className="test-run-bar" aria-label={messages.title} data-test-run={result.id}>
+    <RunBar aria-label={messages.title} data-test-run={result.id}>
       <p>
-        <b>{messages.testRun(testTitle(result.id))}</b> <span>{testSummary(result)}</span>
+        <b>{messages.testRun(testTitle(result.id))}</b> <Summary>{testSummary(result)}</Summary>
       </p>
       <Button tone="primary" onClick={() => showTests(true)}>
         {messages.toResults}
       </Button>
       <Button onClick={leaveTests}>{messages.toCluster}</Button>
-    </section>
+    </RunBar>
   );
 }
