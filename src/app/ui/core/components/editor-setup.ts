@@ -17,7 +17,7 @@ import { dockMessages } from "../../../i18n/dock";
 export const KEY_COLOUR = "color-mix(in srgb, var(--pull) 70%, var(--ink))";
 
 export const editorTheme = EditorView.theme({
-  "&": { height: "100%", color: "var(--ink)", backgroundColor: "var(--bg2)", fontSize: "13px" },
+  "&": { height: "100%", color: "var(--ink)", backgroundColor: "var(--bg2)", fontSize: "var(--size-sm)" },
   ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "1.45" },
   ".cm-gutters": { backgroundColor: "var(--bg2)", color: "var(--dim)", border: "0" },
   ".cm-activeLine, .cm-activeLineGutter": { backgroundColor: "var(--card2)" },
@@ -36,7 +36,7 @@ const searchTheme = EditorView.theme({
     backgroundColor: "var(--bg2)",
     color: "var(--ink)",
     border: "1px solid var(--line2)",
-    borderRadius: "4px",
+    borderRadius: "var(--corner-sm)",
   },
   ".cm-panel.cm-search [name=close]": { color: "var(--ink)", right: "8px" },
   ".cm-searchMatch": { backgroundColor: "color-mix(in srgb, var(--gold) 25%, transparent)" },

@@ -20,11 +20,7 @@ function ObjectTag({ object }: { readonly object: ManagedObject }): ReactNode {
   const { name, status, detail, problem } = object;
   const notes = [detail, problem ? editorMessages().result.problems[problem] : status].filter(Boolean);
   return (
-    <Chip
-      as="li"
-      className={clsx("wrap-anywhere", problem && "border! border-dashed border-bad!")}
-      data-object-problem={problem}
-    >
+    <Chip as="li" className={clsx("wrap-anywhere", problem && "border! border-dashed border-bad!")}>
       <code>{name}</code>{" "}
       {notes.length > 0 && <span className={clsx(!problem && "text-mut")}>{notes.join(" · ")}</span>}
     </Chip>

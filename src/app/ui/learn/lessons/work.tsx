@@ -218,10 +218,10 @@ function TaskText({ text }: { readonly text: string }): ReactNode {
     <div
       className={clsx(
         "grid grid-cols-1 gap-[0.4em] *:mt-0",
-        "[&_p:first-child]:text-(length:--lead)/tight [&_p:first-child]:font-semibold",
+        "[&_p:first-child]:leading-tight [&_p:first-child]:font-semibold",
         lead.length <= SHORT_TASK
-          ? "[--lead:1.5em] phone:[--lead:1.25em] present:[--lead:1.35em]"
-          : "[--lead:1.3em] phone:[--lead:1.1em] present:[--lead:1.14em]",
+          ? "[&_p:first-child]:text-largest phone:[&_p:first-child]:text-larger"
+          : "[&_p:first-child]:text-larger",
       )}
     >
       <LessonText text={text} typed />

@@ -13,7 +13,7 @@ import { classroomMessages } from "./messages";
 import { areLinksTemporary } from "./teaching";
 
 const NOTICE = clsx(
-  "fixed inset-x-0 top-0 z-top flex items-center justify-center gap-[0.8em] border-b border-gold",
+  "fixed inset-x-0 top-0 z-dialog flex items-center justify-center gap-[0.8em] border-b border-gold",
   "bg-acting px-[0.8em] text-reading",
 );
 

@@ -46,7 +46,7 @@ export function Invitation({ address, code }: Pick<ClassOffer, "address" | "code
       <Dialog.Portal>
         <Dialog.Content
           className={clsx(
-            "fixed inset-0 z-top grid grid-cols-1 grid-rows-[auto_minmax(0,1fr)_auto_auto_auto] justify-items-center gap-[2vh]",
+            "fixed inset-0 z-dialog grid grid-cols-1 grid-rows-[auto_minmax(0,1fr)_auto_auto_auto] justify-items-center gap-[2vh]",
             "bg-bg px-[4vw] py-[3vh] text-center text-panel md:text-projected",
           )}
           aria-describedby={undefined}

@@ -71,9 +71,14 @@ export const markedLines = (marks: readonly LineMark[]): Extension =>
 const theme = EditorView.theme({
   ".cm-line": { paddingLeft: "calc(2ch + 8px)", textIndent: "-2ch" },
   ".cm-line.cm-activeLine:not(.cm-marked)": { background: "color-mix(in srgb, var(--ink) 5%, transparent)" },
-  ".cm-heading": { fontWeight: "700" },
+  ".cm-heading": { fontWeight: "var(--weight-bold)" },
   ".cm-keyword": { color: KEY_COLOUR },
-  ".cm-folded": { padding: "0 6px", borderRadius: "4px", background: "var(--card2)", color: "var(--mut)" },
+  ".cm-folded": {
+    padding: "0 6px",
+    borderRadius: "var(--corner-sm)",
+    background: "var(--card2)",
+    color: "var(--mut)",
+  },
   ".cm-line.cm-marked": {
     "--mark": "var(--gold)",
     background: "color-mix(in srgb, var(--mark) 12%, transparent)",
