@@ -80,7 +80,7 @@ function Pods(
 }
 
 /** Below these widths (em) the head has short words, one word, and no status of the Node. */
-const MIN_HEAD_WIDTH = { full: 22, brief: 16.5, status: 11 };
+const MIN_HEAD_WIDTH = { full: 20.5, brief: 16.5, status: 11 };
 /** The width of a zone's name (em). */
 const ZONE_WIDTH = 3.8;
 

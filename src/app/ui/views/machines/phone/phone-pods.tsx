@@ -1,10 +1,11 @@
 /** The pods on the phone's map. */
-import type { ReactNode } from "react";
+import { useRef, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import { requestsText } from "../../../../i18n/placement";
 import { text } from "../../../../i18n/text";
 import type { PodView } from "../../../../worker/protocol/protocol";
+import { useSizeInEm } from "../../../core/hooks/use-size";
 import { symbolMark } from "../../../core/navigation/entity-mark";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { isUnschedulable } from "../../../core/settings/capacity";
@@ -18,7 +19,7 @@ import { VolumesOf } from "../volumes/volumes";
 import type { Mode } from "./mode";
 
 /** A `line` is one of many workers: it has a bar for its pods, and only its stopped components. */
-export type Level = "card" | "name" | "square" | "bar" | "line";
+export type Level = "tile" | "card" | "name" | "square" | "bar" | "line";
 
 /** With more workers, each is a line. */
 const MAX_CARDS = 12;
@@ -26,10 +27,12 @@ const MAX_CARDS = 12;
 const MAX_SLOTS = { card: 4, name: 8, square: 24 };
 /** Further pods without a node are counted. */
 const MAX_WAITING = 4;
+/** A tile's least width, which fits "CrashLoopBackOff", its height, and the gap between two (em). */
+const TILE = { w: 9.5, h: 3.5, gap: 0.2 };
 
 export function levelFor(slots: number, workers: number, mode: Mode): Level {
   if (workers > MAX_CARDS) return "line";
-  if (slots <= MAX_SLOTS.card && mode !== "lesson") return "card";
+  if (slots <= MAX_SLOTS.card && mode !== "lesson") return mode === "app" ? "tile" : "card";
   if (slots <= MAX_SLOTS.name) return "name";
   return slots <= MAX_SLOTS.square ? "square" : "bar";
 }
@@ -45,12 +48,12 @@ function inSlots(pods: readonly PodView[]): (PodView | undefined)[] {
 interface PodsProps {
   /** Empty for the pods without a node. */
   readonly host: string;
-  readonly level: Level;
+  readonly level: Exclude<Level, "bar" | "line">;
   readonly mode: Mode;
 }
 
 /** A pod that the step has deleted stays. In the app, hidden system pods keep their hooks. */
-export function PhonePods({ host, level, mode }: PodsProps): ReactNode {
+function PodGrid({ host, level, mode }: PodsProps): ReactNode {
   const [truth, showsNamespace, before] = [useTruth(), useShowsNamespaces(), useSceneBefore()];
   const pods = useVisiblePods(host).filter(({ recorded }) => truth || recorded);
   const hidden = usePodsOf(host).filter(
@@ -61,7 +64,10 @@ export function PhonePods({ host, level, mode }: PodsProps): ReactNode {
       gonePods(before, sceneOf(state)).filter((pod) => pod.node === host && !isInSystemNamespace(pod)),
     ),
   );
-  if (level === "bar" || level === "line") return <PodStack pods={pods} single />;
+  const grid = useRef<HTMLDivElement>(null);
+  const { width = TILE.w } = useSizeInEm(grid) ?? {};
+  const columns = Math.max(1, Math.floor((width + TILE.gap) / (TILE.w + TILE.gap)));
+  const room = level === "tile" ? { w: (width + TILE.gap) / columns - TILE.gap, h: TILE.h } : undefined;
   const all = [...pods, ...gone];
   const cells = host
     ? inSlots(all)
@@ -69,13 +75,20 @@ export function PhonePods({ host, level, mode }: PodsProps): ReactNode {
         .toSorted((a, b) => Number(isInSystemNamespace(a)) - Number(isInSystemNamespace(b)))
         .slice(0, MAX_WAITING);
   return (
-    <div className="phone-pods" data-level={level} hidden={cells.length === 0}>
+    <div
+      ref={grid}
+      className="phone-pods"
+      style={room && { grid: `auto-flow ${TILE.h}em / repeat(${columns}, minmax(0, 1fr))` }}
+      data-level={level}
+      hidden={cells.length === 0}
+    >
       {cells.map((pod, at) =>
         pod ? (
           <Pod
             key={pod.uid}
             pod={pod}
             level={level}
+            room={room}
             isGone={gone.includes(pod)}
             detail={showsNamespace && pod.namespace}
           />
@@ -90,6 +103,16 @@ export function PhonePods({ host, level, mode }: PodsProps): ReactNode {
     </div>
   );
 }
+
+const PodBar = ({ host }: { readonly host: string }): ReactNode => (
+  <PodStack pods={useVisiblePods(host)} single />
+);
+
+export const PhonePods = ({
+  level,
+  ...rest
+}: Omit<PodsProps, "level"> & { readonly level: Level }): ReactNode =>
+  level === "bar" || level === "line" ? <PodBar host={rest.host} /> : <PodGrid level={level} {...rest} />;
 
 /** The pods and volumes without a node. */
 export function WaitingPods({ mode }: { readonly mode: Mode }): ReactNode {
