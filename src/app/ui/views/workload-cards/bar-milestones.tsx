@@ -56,7 +56,7 @@ export function BarMilestones({ workload }: { readonly workload: WorkloadView })
     setIsOpen(false);
   });
   return (
-    <>
+    <div className="@container flex h-full min-w-0 flex-1 items-center gap-[0.3em]">
       <Summary workload={workload} milestones={tally.rows} hidden />
       <Button
         ref={button}
@@ -75,6 +75,7 @@ export function BarMilestones({ workload }: { readonly workload: WorkloadView })
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- it only observes its buttons */}
       <div
         className={isOpen ? "milestone-rows bar-dropdown" : "milestone-line"}
+        data-has-cause={notes.some(({ tone }) => tone) || undefined}
         hidden={summary !== undefined && !isOpen}
         onPointerEnter={() => setIsInUse(true)}
         onPointerLeave={() => setIsInUse(false)}
@@ -89,6 +90,6 @@ export function BarMilestones({ workload }: { readonly workload: WorkloadView })
         <ProgressNote workload={workload} />
         {notes.filter(({ tone }) => !tone).map(noteElement)}
       </div>
-    </>
+    </div>
   );
 }
