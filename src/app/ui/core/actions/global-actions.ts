@@ -247,7 +247,6 @@ const pageActions: readonly Action[] = [
     id: "browser",
     group: "view",
     label: () => text.terminal.browse,
-    enabled: () => !useUi.getState().editing,
     perform: () => browse(),
   },
   view(
