@@ -1,7 +1,7 @@
 /** The workload bar: pointing, opening, focus and folding. The counts are tested in Node. */
 // Covers: app/ui/views/workload-cards
 import { expect } from "@playwright/test";
-import { faults } from "./fixtures/faults";
+import { faults, misnamedControls } from "./fixtures/faults";
 import { layoutProblems } from "./fixtures/layout-problems";
 import { loadPage, open, runFor } from "./fixtures/page";
 import { shell } from "./fixtures/shell";
@@ -95,6 +95,33 @@ test("a failure's cause and both counts fit one line of a projector, in German t
   ]);
   for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 });
   expect((await page.locator(".workload-bar").boundingBox())?.height).toBeLessThanOrEqual(52);
+});
+
+test("the names of milestones, pods and a selection's actions contain their visible text", async ({
+  page,
+}) => {
+  await open(page);
+  const misnamed = () => misnamedControls(page, ".workload-bar", ".selection-card", "[data-pod]");
+  await page.locator("[data-host=users]").click();
+  await expect(page.locator(".selection-card [data-main=traffic-10]")).toBeVisible();
+  expect(await misnamed()).toEqual([]);
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
+  await runFor(page, 9);
+  expect(await misnamed()).toEqual([]);
+  await page.locator(".bar-workload [data-action=milestones]").click();
+  expect(await misnamed()).toEqual([]);
+});
+
+test("quick clicks on the + for workers are one action with one Undo", async ({ page }) => {
+  await open(page);
+  const workers = page.locator("section[data-host^=worker-]");
+  await page.locator("[data-control=add-worker]").evaluate((button: HTMLElement) => {
+    for (let click = 0; click < 11; click++) button.click();
+  });
+  await runFor(page, 10);
+  await expect(workers).toHaveCount(14);
+  await page.keyboard.press("z");
+  await expect(workers).toHaveCount(3);
 });
 
 test("quick clicks on + are one action, with one story and one Undo", async ({ page }) => {
