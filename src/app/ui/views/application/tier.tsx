@@ -73,7 +73,11 @@ function Workload({ tier, card, layout, descriptions }: TierProps & { readonly c
         const badge = (version ?? isIsolated) && (
           <span className="application-version">
             {isIsolated && <ShieldCheck size="1em" className="flex-none" aria-hidden />}
-            {version && <i data-shape={shapeOf(version)} />}
+            {version && (
+              <span className="pod-shape">
+                <i data-shape={shapeOf(version)} />
+              </span>
+            )}
             {version && <Version version={version.label} isCurrent={pod.revision !== "old"} />}
           </span>
         );

@@ -37,7 +37,7 @@ function Rows({ list, card, width }: ChipsProps & { readonly list: ChipList }): 
     return <span className="object-chips">{objectsMessages().selectsAll}</span>;
   const { rows, omitted } = chipRowsOf(list, width);
   const lines = rows.map((row, index) => (
-    <span key={index} className="object-chips">
+    <span key={index} className="object-chips own-surface">
       {index === 0 && list.verb}
       {row.map((one, at) => (
         <LabelChip key={at} {...one} kind={list.kind} card={card} />

@@ -64,6 +64,9 @@ it.each([1, 2, 3, 4, 8, 20])("gives an error its whole word among %i pods", (slo
   expect(places.filter(({ w }) => w >= 24)).toHaveLength(slots);
 });
 
+it("widens an error into empty slots before it narrows another pod", () =>
+  expect(place(385, 100, { slots: 3, used: 2, states: [error(1)] }).map(({ w }) => w)).toEqual([124, 186]));
+
 it("gives four pods of a dead machine the width for their state", () => {
   const states = [0, 1, 2, 3].map((slot) => ({ slot, w: 5.6, isError: false }));
   expect(place(385, 100, { slots: 4, states }).map(({ w }) => w >= 5.6 * 20)).toEqual([

@@ -32,6 +32,8 @@ export interface PodNeeds {
   /** Slots of narrated or selected pods, which keep their names among squares. */
   readonly named: readonly number[];
   readonly states?: readonly PodStateNeed[];
+  /** The slots up to the last user pod. The others are empty. */
+  readonly used?: number;
 }
 
 /** The layout with its pods, by machine. */
@@ -169,10 +171,12 @@ function asSquares(area: Rect, slots: readonly number[], font: number, needs: Po
 }
 
 export function placePods({ pods: area, form }: CardPlan, needs: PodNeeds): PodPlaces {
-  const slots = [...Array.from({ length: needs.slots }, (_, slot) => slot), ...needs.opened];
   const font = textSizeOf(form);
   const { states = [], volumes } = needs;
   const errors = states.filter(({ isError }) => isError);
+  // An error takes the width of the empty slots first.
+  const length = errors.length > 0 ? (needs.used ?? needs.slots) : needs.slots;
+  const slots = [...Array.from({ length }, (_, slot) => slot), ...needs.opened];
   // A name loses its suffix or its start, but no more, while there is another way.
   const letters = Math.max(LETTERS.suffix, needs.letters - LETTERS.suffix);
   const rows = area.h < heightOf(2, font) ? 1 : 2;

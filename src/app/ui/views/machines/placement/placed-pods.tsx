@@ -114,7 +114,7 @@ function PlacedPod({ pod, resources, differences, omitted }: PlacedPodProps): Re
       {letter && (
         <b
           className={clsx(
-            "pod-band absolute inset-y-0 left-0 grid place-items-center rounded-l-[0.35em]",
+            "own-surface absolute inset-y-0 left-0 grid place-items-center rounded-l-[0.35em]",
             sign ? "w-[1.45em]" : "w-[0.5em]",
             BANDS[(letter.charCodeAt(0) + Number(letter.slice(1) || 1) - 1) % BANDS.length],
           )}

@@ -44,7 +44,7 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
       {[...left].map(
         (slot) =>
           sized.has(slot) && (
-            <div key={slot} className="slot just-left" style={sized.get(slot)?.style}>
+            <div key={slot} className="just-left" style={sized.get(slot)?.style}>
               <Cross />
             </div>
           ),

@@ -19,10 +19,11 @@ function stateNeed(pod: PodView): PodStateNeed {
 export const podNeeds = (
   visible: readonly PodView[],
   highlighted: readonly string[],
-): Pick<PodNeeds, "opened" | "named" | "states"> => ({
+): Pick<PodNeeds, "opened" | "named" | "states" | "used"> => ({
   opened: visible.filter(isInSystemNamespace).map(({ slot }) => slot),
   named: visible.filter(({ uid }) => highlighted.includes(uid)).map(({ slot }) => slot),
   states: visible.filter((pod) => !isFilled(pod, true)).map(stateNeed),
+  used: (visible.findLast((pod) => !isInSystemNamespace(pod))?.slot ?? -1) + 1,
 });
 
 /** Characters to reserve for user pod names: the 80th percentile, so a rare long name is truncated. */

@@ -69,7 +69,7 @@ function WaitingPods({
   const claims = useVolumes(({ node }) => node === "");
   const sign = useWorkloadLetter(pods[0]?.workload ?? "");
   const isBox = height > WAITING_ROW_HEIGHT;
-  // The phone's row scrolls, and a box wraps.
+  // A box wraps.
   const isLine = claims.length > 0 && !isBox && rowWidth < Infinity;
   const fit = isLine
     ? fitClaims(claims, (rowWidth / textScale) * (pods.length > 0 ? CLAIMS_SHARE : 1))

@@ -161,16 +161,16 @@ export function tileOf(pod: PodView, { w, h }: Room, options: TileOptions): Tile
     rows = arrangement.map(fit).filter((row) => row.length > 0);
     if (rows.length <= lines) break;
   }
-  const [first = []] = rows;
-  const largeWidth = first.reduce(
-    (sum, [kind, , least]) => sum + least * (kind === "tag" ? LARGE : 1) + TILE.gap,
-    -TILE.gap,
-  );
+  const [first = [], ...others] = rows;
+  const fitsLarge = (row: readonly Candidate[]): boolean =>
+    (rows.length + LARGE - 1) * TILE.row <= height &&
+    row.every(([kind]) => kind !== "name") &&
+    row.reduce((sum, [kind, , least]) => sum + least * (kind === "tag" ? LARGE : 1) + TILE.gap, 0) <= width;
+  // A ready pod's icon gives way to a large tag.
+  const lean = isFilled(pod, options.truth) ? first.filter(([kind]) => kind !== "icon") : first;
+  const large = [first, lean].find(fitsLarge);
   return {
-    rows: rows.map((row) => row.map(([kind, words]) => [kind, words])),
-    isTagLarge:
-      largeWidth + SLACK / 2 <= width &&
-      (rows.length + LARGE - 1) * TILE.row <= height &&
-      !first.some(([kind]) => kind === "name"),
+    rows: [large ?? first, ...others].map((row) => row.map(([kind, words]) => [kind, words])),
+    isTagLarge: large !== undefined,
   };
 }

@@ -22,7 +22,7 @@ import {
   podTitle,
   podWordings,
 } from "./pod-state";
-import { tileOf, wordWidth, type Room, type TilePart } from "./pod-tile";
+import { stateWidth, tileOf, wordWidth, type Room, type TilePart } from "./pod-tile";
 import { Name } from "./text";
 
 /** The version of an image. That of the workload's spec is filled, and the others are outlined and square. */
@@ -71,8 +71,8 @@ interface PodProps extends ComponentProps<"button"> {
   readonly detail?: ReactNode;
 }
 
-/** The size of a tile without a `room`. */
-const TILE_ROOM: Room = { w: 6.2, h: 3.4 };
+/** A tile without a `room` has two rows, and this width unless its state needs more. */
+const TILE_ROOM: Room = { w: 7, h: 2.75 };
 /** The widths of a card's border and padding, and of its icon (em). */
 const CARD = { padding: 1, icon: 1 };
 
@@ -107,11 +107,12 @@ type FaceProps = Pick<PodProps, "pod" | "level" | "room" | "isGone" | "badge" | 
   readonly isStateMarked: boolean;
 };
 
-function TileFace({ pod, level, room = TILE_ROOM, truth, sign }: FaceProps): ReactNode {
+function TileFace({ pod, level, room, truth, sign }: FaceProps): ReactNode {
   const [letter, showsNamespace] = [useWorkloadLetter(pod.workload), useShowsNamespaces()];
   const keepsSuffix = letter === "" && !isInSystemNamespace(pod);
+  const size = room ?? { ...TILE_ROOM, w: Math.max(TILE_ROOM.w, stateWidth(pod, truth)) };
   const isSquare = level === "square";
-  const { rows, isTagLarge } = tileOf(pod, room, { truth, sign, isSquare, keepsSuffix, showsNamespace });
+  const { rows, isTagLarge } = tileOf(pod, size, { truth, sign, isSquare, keepsSuffix, showsNamespace });
   const shown = new Map(rows.flat());
   const draw = ([kind, words]: TilePart): ReactNode => {
     if (kind === "icon") return isFilled(pod, truth) ? <Box /> : <PodStateIcon look={lookOf(pod, truth)} />;
