@@ -14,7 +14,7 @@ test("a phone's first screen has the pods and the power buttons, upright and sid
   for (const size of [UPRIGHT, { width: 844, height: 390 }, { width: 667, height: 375 }]) {
     await page.setViewportSize(size);
     await expect(parts).toHaveCount(9);
-    await expectReachable(parts);
+    for (const part of await parts.all()) await expectReachable(part);
   }
 });
 
