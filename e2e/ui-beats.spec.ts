@@ -7,7 +7,7 @@ import type { Locator, Page } from "@playwright/test";
 import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { places, unseen } from "./fixtures/visibility";
-import { open, loadPage } from "./fixtures/page";
+import { idle, open, loadPage } from "./fixtures/page";
 
 const captionFor = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
 
@@ -16,7 +16,7 @@ const spoken = (page: Page): Locator => page.locator("[aria-live=polite]");
 
 test("one click powers off a worker, and captions narrate the recovery in order", async ({ page }) => {
   await page.goto("/");
-  await page.getByRole("button", { name: /^Power off worker-/ }).click();
+  await page.locator("[data-power=worker-2]").click();
   await expect(captionFor(page, "power-lost")).toContainText("lost power");
   // Only the failed machine is highlighted.
   await expect(page.locator("section[data-lit]")).toHaveCount(1);
@@ -77,7 +77,7 @@ test("a phone narrates a worker failure without needing a keyboard", SOAK, async
   await expect(page.getByRole("tabpanel", { name: "Timeline" })).toContainText("worker-2 lost power");
   await page.getByRole("button", { name: /^Undo: / }).click();
   await expect(worker).toHaveAttribute("data-actual", "on");
-  await expect(captionFor(page, "")).toContainText("This is a simulated Kubernetes cluster");
+  await expect(captionFor(page, "")).toContainText("A simulated Kubernetes cluster");
 });
 
 test("a preset situation shows its failure and the responsible component, and opens its controllers", async ({
@@ -119,4 +119,50 @@ test("a paused story takes one press per step, and its dots and scripts return t
   const { steps } = await page.evaluate(() => window.kubarium.steps());
   expect([steps.length, steps[0]?.text]).toEqual([8, "You scaled web from 3 to 4 replicas."]);
   await expect(page.evaluate(() => window.kubarium.showStep(8))).rejects.toThrow("there is no step 8");
+});
+
+test("the greeting and the course stand in the caption's row, and leave without moving the map", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await open(page);
+  const row = page.locator("#stage .caption");
+  await expect(row.getByRole("button")).toHaveText(["Start the course"]);
+  expect((await row.innerText()).split(/\s+/).length).toBeLessThanOrEqual(20);
+  expect((await row.boundingBox())?.height).toBeLessThanOrEqual(56);
+  const before = await places(page);
+  await page.keyboard.press("+");
+  await expect(captionFor(page, "deployment-scaled")).toBeVisible();
+  expect(await places(page)).toEqual(before);
+});
+
+test("a caption is one line, and How? holds the story while it shows the detail", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, "/?present=1");
+  await page.locator("[data-power=worker-2]").click();
+  const row = captionFor(page, "power-lost");
+  await expect(row).toHaveText("worker-2 lost power.How?");
+  expect((await row.boundingBox())?.height).toBeLessThanOrEqual(56);
+  const before = await places(page);
+  await page.evaluate(() => window.kubarium.resume());
+  const how = page.getByRole("button", { name: "How?" });
+  await how.press("Enter");
+  const detail = page.getByRole("dialog", { name: "How?" });
+  await expect(detail).toBeFocused();
+  await expect(detail).toHaveAccessibleDescription(/has not detected this yet/);
+  expect(await places(page)).toEqual(before);
+  const now = (): Promise<number> => page.evaluate(() => window.kubarium.scene().time);
+  const held = await now();
+  await idle(page, 3500);
+  expect(await now()).toBe(held);
+
+  await page.keyboard.press("Escape");
+  // The cause of a failure needs no click.
+  await expect(captionFor(page, "users-fail")).toContainText("Requests are still sent to worker-2");
+  await expect(how).toBeFocused();
+  await how.press("Enter");
+  await expect(detail).toBeVisible();
+  await page.keyboard.press("PageDown");
+  await expect(detail).toBeHidden();
+  await expect(captionFor(page, "node-silent")).toBeVisible();
 });

@@ -141,9 +141,10 @@ test("a caption's cause is whole at every width", async ({ page }) => {
   await loadPage(page, "/");
   for (const width of [1366, 1180, 1024, 768]) {
     await page.setViewportSize({ width, height: 768 });
-    const detail = page.locator("#stage .caption .more");
+    const detail = page.locator("#stage .caption .cause");
     await expect(detail).toBeInViewport({ ratio: 0.97 });
-    expect(await detail.evaluate((p) => p.scrollWidth - p.clientWidth)).toBe(0);
+    const box = page.locator("#stage .caption-lines");
+    expect(await box.evaluate((lines) => lines.scrollWidth - lines.clientWidth)).toBe(0);
   }
 });
 
@@ -163,7 +164,7 @@ for (const address of ["present=1&lesson=01-want-three-have-three", "lang=de"])
           for (const screen of SCREENS.filter((_, at) => (at % 3 === index) === tier.isSample)) {
             await page.setViewportSize(screen);
             await loadPage(page, `/?${address}`);
-            const said = page.locator("#stage :is(.caption .message, .opening p)").last();
+            const said = page.locator("#stage .caption-lines");
             // The box of a clamped caption may exceed its frame by a fraction of a pixel.
             await expect(said).toBeInViewport({ ratio: 0.99 });
             await expect(worker).toBeVisible();

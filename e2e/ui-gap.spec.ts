@@ -18,6 +18,7 @@ test("the replica chart shows a worker failure legibly, and works by keyboard", 
   await expect(page.locator("[data-caption=deployments-done]")).toContainText(
     /All 3 replicas of web run again, after 5 min \d+ s/,
   );
+  await page.getByRole("button", { name: "How?" }).click();
   await page.getByRole("button", { name: "Show desired vs actual" }).press("Enter");
   const gap = page.getByRole("tabpanel", { name: "Desired vs actual" });
   await expect(gap.locator("[data-stretch]")).toHaveText([/undetected/, /Kubernetes waits 300 s/]);

@@ -178,6 +178,7 @@ test("the story waits while the picture of How? stays open, and goes on afterwar
   await open(page);
   await page.locator("[data-power=worker-3]").click();
   await page.getByRole("button", { name: "How?" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Look inside" }).click();
   const view = page.locator(".opened");
   await expect(view).toContainText("heartbeat");
   await page.getByRole("button", { name: /^Play/ }).click();

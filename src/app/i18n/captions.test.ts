@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { CaptionView } from "../../scene/model/captions";
-import { formatCaption, captionToString } from "./captions";
+import type { CaptionMessage } from "../../scene/narration/caption-messages";
+import { formatCaption, formatCaptionLine, captionToString } from "./captions";
 import { story as german } from "./de/story";
 import { story as english } from "./en/story";
 import { rootCauseText } from "./why";
@@ -94,5 +95,52 @@ describe("caption text", () => {
         .sentence;
     expect(evicted(300)).toBe("n has been NotReady for 5 minutes: a is evicted.");
     expect(evicted(45)).toBe("n has been NotReady for 45 s: a is evicted.");
+  });
+});
+
+describe("a caption's line", () => {
+  const pods = ["web-a"];
+  const crash = { pod: "web-a", host: "worker-1", code: 137 };
+  const done = { names: ["web"], wants: [3] };
+  const typed = { line: "kubectl get pods" };
+
+  it.each<[CaptionMessage, string]>([
+    [{ key: "refused", values: { status: 403, message: "exceeded quota" } }, "403: exceeded quota"],
+    [{ key: "no-answer", values: { error: "connection refused" } }, "connection refused"],
+    [{ key: "pods-unplaced", values: { pods, message: "3 Insufficient cpu." } }, "Insufficient cpu"],
+    [{ key: "pods-rejected", values: { pods, host: "worker-1", reason: "OutOfcpu" } }, "OutOfcpu"],
+    [{ key: "pods-waiting", values: { pods, reason: "Error", isCrashLoop: true } }, "CrashLoopBackOff"],
+    [{ key: "pods-waiting", values: { pods, reason: "ErrImagePull", image: "web:9" } }, "ErrImagePull"],
+    [
+      { key: "pods-waiting", values: { pods, reason: "StartError", message: "no such file" } },
+      "no such file",
+    ],
+    [{ key: "container-died", values: { ...crash, reason: "OOMKilled" } }, "OOMKilled"],
+    [{ key: "container-died", values: { ...crash, reason: "Error", stop: "killed" } }, "SIGKILL"],
+    [{ key: "drain-blocked", values: { host: "worker-1", name: "web", ready: 2, want: 4 } }, "4"],
+    [
+      { key: "users-fail", values: { error: "", cause: { key: "machine-down", name: "worker-1" } } },
+      "worker-1",
+    ],
+    [{ key: "you-typed", values: { ...typed, noMajority: true } }, "etcd"],
+    [{ key: "node-ready", values: { host: "worker-1", taint: "uninitialized" } }, "uninitialized"],
+    [{ key: "deployment-image", values: { name: "web", images: "web:2", update: "on-delete" } }, "OnDelete"],
+    [
+      { key: "workload-deleting", values: { name: "web", finalizers: "example.com/keep" } },
+      "example.com/keep",
+    ],
+    [{ key: "deployments-done", values: { ...done, lostRequests: { count: 7, hasHook: false } } }, "7"],
+  ])("shows the cause of %j", (caption, cause) => {
+    for (const language of [english, german])
+      expect(formatCaptionLine(caption, language).more).toContain(cause);
+  });
+
+  it("leaves out a detail that only explains, unless an obstacle takes its place", () => {
+    const created = { key: "pods-created", values: { pods, owner: "ReplicaSet" } } as const;
+    expect(formatCaption(created).more).not.toBe("");
+    expect(formatCaptionLine({ ...created, insteadOf: [["a", "b"]] }).more).toBe("");
+    expect(formatCaptionLine({ ...created, obstacle: { cause: "down", name: "kube-scheduler" } }).more).toBe(
+      "The scheduler is not running, so it cannot act on this yet.",
+    );
   });
 });

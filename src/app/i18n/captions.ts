@@ -3,6 +3,7 @@ import type { CaptionKey, CaptionMessage } from "../../scene/narration/caption-m
 import { AUTOSCALER } from "../../shared/contracts/components";
 import type { Obstacle } from "../../scene/model/captions";
 import type { Phrase } from "../../scene/narration/phrases";
+import { causeIn } from "./caption-cause";
 import { story as english } from "./en/story";
 import type { StoryMessages, CaptionFormatter, CaptionLines } from "./en/story";
 import { activeTranslations } from "./text";
@@ -71,6 +72,12 @@ export function formatCaption(
     sentence,
     more: [more, ...insteadOf.map(([old, now]) => standIn(old, now))].join(" ").trim(),
   };
+}
+
+/** A caption for one line: of its detail, `more` keeps only the cause of a failure, or an obstacle. */
+export function formatCaptionLine(caption: CaptionInput, language: StoryMessages = story()): CaptionText {
+  const words = formatCaption({ ...caption, insteadOf: [] }, language);
+  return caption.obstacle ? words : { ...words, more: causeIn(caption, words.more, language.causes) };
 }
 
 /** Joins a caption's sentence and detail line. */

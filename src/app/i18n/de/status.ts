@@ -75,11 +75,12 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "diag
     story: {
       title: "Verlauf",
       empty: "Noch ist nichts geschehen.",
-      emptyMachines: "Diese Maschinen sind noch kein Cluster.",
-      startHint: "Starte die Komponenten in beliebiger Reihenfolge und sieh, was jede bewirkt.",
+      emptyMachines:
+        "Diese Maschinen sind noch kein Cluster. Starte die Komponenten in beliebiger Reihenfolge.",
       built: "Der Cluster wurde aufgebaut.",
-      welcome: "Das ist ein simulierter Kubernetes-Cluster.",
-      hint: "Jeder grüne Kasten ist ein Pod, eine laufende Kopie einer App. Ein Klick erklärt jedes Teil.",
+      welcome: "Ein simulierter Kubernetes-Cluster.",
+      hint: "Jede grüne Kachel ist ein Pod, eine laufende Kopie einer App.",
+      invitation: "Schalte eine Maschine aus, skaliere web oder klicke ein Teil an.",
       layouts: {
         onPremises: {
           welcome: "Dieser Cluster läuft on-premises.",
@@ -87,11 +88,11 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "diag
         },
         managed: {
           welcome: "Der Anbieter betreibt diese Control Plane.",
-          hint: "Sie hat dieselben Komponenten, aber kubectl get nodes zeigt nur deine Worker.",
+          hint: "kubectl get nodes zeigt nur deine Worker.",
         },
         oneMachine: {
           welcome: "Dieser Cluster läuft auf einer Maschine.",
-          hint: "Control Plane und Pods teilen sie sich, wie bei kind oder minikube.",
+          hint: "So ist es auch bei kind oder minikube.",
         },
         shared: {
           welcome: "Deine Pods laufen neben der Control Plane.",
@@ -107,8 +108,6 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "diag
       continueCourse: "Kurs fortsetzen",
       courseHint: "Einheiten, die aufeinander aufbauen",
       offers: "Was du jetzt tun könntest",
-      addReplica: "Replica hinzufügen",
-      invite: (host) => `${host} ausschalten`,
       differs: (time) =>
         `Diese Sitzung stammt aus einer anderen Version von Kubarium. Ab ${time} verläuft sie hier anders.`,
     },

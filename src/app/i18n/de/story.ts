@@ -16,7 +16,7 @@ import { refusedSentence, unsentSentences } from "./refusals";
 import { trafficCaptions } from "./traffic-captions";
 import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
-import { actor, failureText, workloadCaptions } from "./workload-captions";
+import { actor, failureText, remainingText, workloadCaptions } from "./workload-captions";
 import { kubeletCallCaptions } from "./kubelet-calls";
 import { mechanismCaptions } from "./mechanism-captions";
 import { masterCaptions } from "./masters";
@@ -270,9 +270,9 @@ const captionMessages: StoryMessages["captions"] = {
   ],
   "backend-back": ({ host }) => `Der Load Balancer schickt wieder Anfragen an ${host}.`,
   "backend-out": ({ host }) =>
-    `Die Prüfungen des Load Balancers für ${host} sind gescheitert: Dorthin gehen keine neuen Verbindungen.`,
+    `${host} besteht den Health Check des Load Balancers nicht: keine neuen Verbindungen.`,
   "backends-out": ({ host }) =>
-    `Auch ${host} ist nicht bereit. Keiner ist übrig, darum versucht es der Load Balancer bei allen.`,
+    `Auch ${host} ist nicht bereit, darum versucht der Load Balancer alle API-Server.`,
   "api-gone": ({ stoppedPods }) => [
     "Kein API-Server ist erreichbar.",
     stoppedPods
@@ -469,6 +469,16 @@ export const story: StoryMessages = {
   captions: captionMessages,
   linkLines: (problem) => linkCaption(problem, closing),
   who: /^(?:Du|Dein Controller|Nutzer|Die Lektion|Die Cloud|Der \S+-(?:Provisioner|Attacher|Resizer|Binder))\b/,
+  causes: {
+    noQuorum: "etcd hat kein Quorum.",
+    bug: "Das ist ein Fehler in Kubarium.",
+    budget: ({ ready, want }) =>
+      `Es verlangt ${plural(want, "bereiten Pod", "bereite Pods")} und hat ${ready}.`,
+    mount: (object) => `Der Mount von ${object} scheitert weiterhin.`,
+    lostRequests: (count) =>
+      `${plural(count, "Anfrage scheiterte", "Anfragen scheiterten")} an einem endenden Pod.`,
+    remaining: remainingText,
+  },
   obstacleText,
   autoscalerReason: (reason) => `Grund: ${reason}.`,
   standIn: (old, now) => `${old} gibt es in diesem Cluster nicht; ${now} steht dafür.`,

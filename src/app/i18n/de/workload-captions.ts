@@ -1,5 +1,6 @@
 /** German captions that open and close the story of a workload. The kind is a value. */
 import type { DeliveryFailure, FailureCause } from "../../../scene/model/health";
+import type { Problem } from "../../../scene/model/problems";
 import type {
   CaptionMessages,
   ImageUpdate,
@@ -43,8 +44,8 @@ const article = (kind: string, masculine: string, neuter: string): string =>
 const accusative = (kind = "Deployment"): string => article(kind, "den", "das");
 
 const FAILURES: Readonly<Record<DeliveryFailure["key"], (name: string) => string>> = {
-  "machine-down": (host) => `Anfragen gehen weiter an ${host}, obwohl die Maschine ausgefallen ist.`,
-  "machine-unreachable": (host) => `Anfragen gehen weiter an ${host}, obwohl die Maschine nicht antwortet.`,
+  "machine-down": (host) => `Anfragen gehen weiter an den ausgefallenen Node ${host}.`,
+  "machine-unreachable": (host) => `Anfragen gehen weiter an ${host}, der nicht antwortet.`,
   "pod-down": (pod) => `Anfragen gehen an ${pod}, obwohl der Pod nicht antwortet.`,
   "pod-stopping": (pod) => `${pod} hat sich beendet, während noch Anfragen an ihn gingen.`,
   "pod-gone": (pod) => `Ein Node leitet Anfragen noch an den gelöschten Pod ${pod} weiter.`,
@@ -62,11 +63,14 @@ function lostText({ lostRequests: lost }: CaptionMessages["deployments-done"]): 
   );
 }
 
+export const remainingText = (problem: Problem): string =>
+  `Noch offen: ${problemMessage(problems, problem)}.`;
+
 function settled(values: CaptionMessages["deployments-done"]): CaptionLines {
   const { names, gaps = [], remaining } = values;
   const [name, gap, want = 0] = [listed(names, "Workloads"), gaps[0], values.wants[0]];
   const after = gap ? `, nach ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
-  const problem = remaining ? `Noch offen: ${problemMessage(problems, remaining)}.` : "";
+  const problem = remaining ? remainingText(remaining) : "";
   const still = `${lostText(values)} ${problem}`.trim();
   const lines = (sentence: string): CaptionLines => (still ? [sentence, still] : sentence);
   if (names.length > 1)

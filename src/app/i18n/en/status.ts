@@ -72,11 +72,11 @@ export const status = {
   story: {
     title: "Timeline",
     empty: "Nothing has happened yet.",
-    emptyMachines: "These machines are not a cluster yet.",
-    startHint: "Start the components in any order, and see what each one adds.",
+    emptyMachines: "These machines are not a cluster yet. Start the components in any order.",
     built: "The cluster was built.",
-    welcome: "This is a simulated Kubernetes cluster.",
-    hint: "Each green box is a pod, a running copy of an app. Click any part to see what it does.",
+    welcome: "A simulated Kubernetes cluster.",
+    hint: "Each green tile is a pod, a running copy of an app.",
+    invitation: "Power off a machine, add a replica, or click any part.",
     layouts: {
       onPremises: {
         welcome: "This cluster runs on-premises.",
@@ -84,11 +84,11 @@ export const status = {
       },
       managed: {
         welcome: "The provider runs this control plane.",
-        hint: "It has the same components, but kubectl get nodes lists only your workers.",
+        hint: "kubectl get nodes lists only your workers.",
       },
       oneMachine: {
         welcome: "This whole cluster runs on one machine.",
-        hint: "The control plane and your pods share it, as with kind or minikube.",
+        hint: "It is like kind or minikube.",
       },
       shared: {
         welcome: "Your pods run beside the control plane.",
@@ -105,8 +105,6 @@ export const status = {
     continueCourse: "Continue the course",
     courseHint: "Units that build on each other",
     offers: "Suggested actions",
-    addReplica: "Add a replica",
-    invite: (host: string) => `Power off ${host}`,
     differs: (time: string) =>
       `This session comes from another version of Kubarium. The replay differs from ${time} onward.`,
   },

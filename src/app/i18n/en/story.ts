@@ -1,8 +1,9 @@
-/** English story captions: a sentence for the stage, and an optional detail line. */
+/** English story captions: a sentence for the stage, and an optional detail, which **How?** shows. */
 import { X509_ERROR } from "../../../shared/kubernetes/messages";
 import type { CaptionKey, CaptionMessages } from "../../../scene/narration/caption-messages";
 import type { Problem } from "../../../scene/model/problems";
 import { isPullError } from "../../../shared/kubernetes/image-errors";
+import type { CauseMessages } from "../caption-cause";
 import { closingCaption, linkCaption, type ClosingMessages } from "../closing-caption";
 import { formatUserAction } from "../action-messages";
 import { nameList } from "../name-list";
@@ -17,7 +18,7 @@ import { storageCaptions } from "./storage-captions";
 import { trafficCaptions } from "./traffic-captions";
 import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
-import { actor, failureText, workloadCaptions } from "./workload-captions";
+import { actor, failureText, remainingText, workloadCaptions } from "./workload-captions";
 import { kubeletCallCaptions } from "./kubelet-calls";
 import { mechanismCaptions } from "./mechanism-captions";
 import { masterCaptions } from "./masters";
@@ -36,6 +37,7 @@ export interface StoryMessages {
   readonly captions: { readonly [K in CaptionKey]: CaptionFormatter<K, CaptionLines> };
   /** Matches a subject at the start of a sentence, for captions whose values name none. */
   readonly who: RegExp;
+  readonly causes: CauseMessages;
   readonly obstacleText: typeof obstacleText;
   readonly autoscalerReason: (reason: string) => string;
   /** Shown when a command's target has a different name in this run. */
@@ -227,7 +229,7 @@ const captionMessages: StoryMessages["captions"] = {
 
   "leases-lost": ({ host, processes }) =>
     `${host} could not renew its lease: ` +
-    `its ${listed(processes, "processes")} ${it(processes, "stops", "stop")} leading.`,
+    `${listed(processes, "processes")} ${it(processes, "stops", "stop")} leading.`,
   "woke-late": ({ host, processes }) => [
     `${listed(processes, "processes")} on ${host} resumed too late.`,
     "The leader lease was not renewed in time.",
@@ -263,7 +265,7 @@ const captionMessages: StoryMessages["captions"] = {
     `etcd’s data on ${host} was restored from a snapshot of revision ${revision}.`,
   "quorum-lost": ({ alive, members, isPartitioned, stoppedPods }) => [
     isPartitioned
-      ? `etcd has lost its quorum: no majority of its ${members} members can reach each other.`
+      ? `etcd has lost its quorum: no majority of ${members} members is connected.`
       : `etcd has lost its quorum: ${alive} of ${members} members ${alive === 1 ? "is" : "are"} up.`,
     stoppedPods
       ? STOPPED_PODS[stoppedPods]
@@ -470,6 +472,14 @@ export const story: StoryMessages = {
   captions: captionMessages,
   linkLines: (problem) => linkCaption(problem, closing),
   who: /^(?:Your controller|You|Users|The lesson|The cloud|The \S+ (?:provisioner|attacher|resizer|binder))\b/,
+  causes: {
+    noQuorum: "etcd has no quorum.",
+    bug: "This is a bug in Kubarium.",
+    budget: ({ ready, want }) => `It needs ${plural(want, "healthy pod")} and has ${ready}.`,
+    mount: (object) => `The mount of the ${object} still fails.`,
+    lostRequests: (count) => `${plural(count, "request")} failed at a terminating pod.`,
+    remaining: remainingText,
+  },
   obstacleText,
   autoscalerReason: (reason) => `Reason: ${reason}.`,
   standIn: (old, now) => `${old} is not in this cluster; ${now} is used instead.`,

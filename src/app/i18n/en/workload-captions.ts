@@ -1,5 +1,6 @@
 /** English captions that open and close the story of a workload. The kind is a value. */
 import type { DeliveryFailure, FailureCause } from "../../../scene/model/health";
+import type { Problem } from "../../../scene/model/problems";
 import type {
   CaptionMessages,
   ImageUpdate,
@@ -58,6 +59,9 @@ function lostText({ lostRequests: lost }: CaptionMessages["deployments-done"]): 
   );
 }
 
+export const remainingText = (problem: Problem): string =>
+  `Still a problem: ${problemMessage(problems, problem)}.`;
+
 function settled(values: CaptionMessages["deployments-done"]): CaptionLines {
   const {
     names,
@@ -67,11 +71,15 @@ function settled(values: CaptionMessages["deployments-done"]): CaptionLines {
   } = values;
   const [name, gap] = [listed(names, "workloads"), gaps[0]];
   const after = gap ? `, after ${exactSpanText(Math.max(1e5, ...gaps.map(({ took }) => took)))}.` : ".";
-  const problem = remaining ? `Still a problem: ${problemMessage(problems, remaining)}.` : "";
+  const problem = remaining ? remainingText(remaining) : "";
   const still = `${lostText(values)} ${problem}`.trim();
   const lines = (sentence: string): CaptionLines => (still ? [sentence, still] : sentence);
   if (names.length > 1) return lines(`${name} are as desired${gap ? after : ": all their pods are ready."}`);
-  const ready = `${name} is as desired: ${want === 0 ? "it has no pods" : `${want} of ${want} ready`}`;
+  // A time in minutes and seconds leaves room for fewer words.
+  const isLong = !gap?.isAgain && gaps.some(({ took }) => took >= 60e6);
+  const pods =
+    want === 0 ? `${isLong ? "" : "it has "}no pods` : `${isLong ? "" : `${want} of `}${want} ready`;
+  const ready = `${name} is as desired: ${pods}`;
   if (!gap?.isAgain) return lines(ready + after);
   return [
     `${want === 1 ? `${name} runs` : `${want === 2 ? "Both" : `All ${want}`} replicas of ${name} run`} again${after}`,

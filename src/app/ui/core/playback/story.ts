@@ -1,6 +1,6 @@
 /** The track of an action's story: its beats, as far as they have been played. */
 import { createStore } from "zustand/vanilla";
-import { formatCaption, type CaptionText } from "../../../i18n/captions";
+import { formatCaption, formatCaptionLine, type CaptionText } from "../../../i18n/captions";
 import { withShortNames } from "../../../i18n/short-names";
 import type { CaptionView, MarkView } from "../../../worker/protocol/protocol";
 import { beatStepped, currentScene, useCluster, type ClusterState } from "../scene/cluster-store";
@@ -18,6 +18,9 @@ export function shortCaption({ subject, sentence, more }: CaptionText): CaptionT
 
 export const captionTextOf = (caption: CaptionView): CaptionText =>
   shortCaption(formatCaption(disclosedCaption(caption)));
+/** The caption's row shows only this. */
+export const captionLineOf = (caption: CaptionView): CaptionText =>
+  shortCaption(formatCaptionLine(disclosedCaption(caption)));
 export const stepOfBeat = (beat: CaptionView): Step => ({ caption: formatCaption(beat), at: beat.at });
 
 interface Story extends Pick<Track, "index" | "isOpen"> {

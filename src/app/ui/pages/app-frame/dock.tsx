@@ -121,12 +121,7 @@ function EarlyTyping(): ReactNode {
 function DockCaption(): ReactNode {
   const running = useCluster((state) => state.status === "running");
   return (
-    <div
-      className={clsx(
-        "dock-caption min-w-0 flex-1 px-2.5 @max-[760px]:-order-1 @max-[760px]:basis-full",
-        "[&_.message]:overflow-hidden [&_.message]:text-ellipsis [&_.welcome]:p-0",
-      )}
-    >
+    <div className="dock-caption min-w-0 flex-1 px-2.5 @max-[760px]:-order-1 @max-[760px]:basis-full">
       {running && <Caption />}
     </div>
   );

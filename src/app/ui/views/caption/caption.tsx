@@ -1,4 +1,4 @@
-/** Shows the current caption as the largest text on the screen, and announces it to screen readers. */
+/** Shows the current caption on one line, as the largest text on the screen, and announces it to screen readers. */
 import { clsx } from "clsx";
 import { Fragment, lazy, useEffect, useState } from "react";
 import type { ReactNode } from "react";
@@ -11,43 +11,24 @@ import { useConcealsLinks } from "../../core/scene/concealed-links";
 import { useIsOpen } from "../../core/navigation/navigation";
 import { holdBeat } from "../../core/playback/time-navigation";
 import type { CaptionView } from "../../../worker/protocol/protocol";
-import { lengthStyle, Welcome } from "./greeting";
+import { Welcome } from "./greeting";
 import { FittedLines } from "../shared/fitted-lines";
-import { ShowGap } from "./show-gap";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
-import { awaitedBeat, captionTextOf, storyOf, storyTrack } from "../../core/playback/story";
+import { awaitedBeat, captionLineOf, captionTextOf, storyOf, storyTrack } from "../../core/playback/story";
 import { StepDots } from "../../core/components/step-dots";
 import { captionParts } from "../../core/components/caption-parts";
 import { TrackedSuspense } from "../../core/components/pending-parts";
 
 /** The caption is complete without the button, so a failed load is not reported. */
-const HowButton = lazy(() =>
-  import("./how-button").then(
-    (loaded) => ({ default: loaded.HowButton }),
+const CaptionDetail = lazy(() =>
+  import("./caption-detail").then(
+    (loaded) => ({ default: loaded.CaptionDetail }),
     () => ({ default: (): ReactNode => null }),
   ),
 );
 
-/** Holds a beat as long as possible while one of its terms is explained. */
+/** Holds a beat as long as possible while its detail or one of its terms is read. */
 const EXPLANATION_HOLD_MS = 60_000;
-
-/** The detail of these captions says why something fails, so even a compact layout shows it. */
-const NAMES_CAUSE: ReadonlySet<CaptionView["key"]> = new Set([
-  "refused",
-  "manifest-unsent",
-  "request-forbidden",
-  "pods-unplaced",
-  "pods-waiting",
-  "pods-rejected",
-  "mount-failed",
-  "claim-blocked",
-  "drain-blocked",
-  "master-step-failed",
-  "kubelet-unreachable",
-  "not-let-in",
-  "not-let-out",
-  "problem-remains",
-]);
 
 /** Renders the text between names. */
 type TextRenderer = (words: string) => ReactNode;
@@ -92,53 +73,65 @@ const Explained = lazy(() =>
 );
 
 const READING_BAR = clsx(
-  "reading invisible absolute right-0.5 bottom-0.5 h-0.75 w-[2.2em] rounded-xs bg-line",
+  "reading invisible absolute right-0 bottom-0.5 h-0.75 w-[2.2em] rounded-xs bg-line",
   "bg-linear-[var(--gold),var(--gold)] bg-size-[0%_100%] bg-no-repeat",
   "data-[held=true]:visible data-[held=true]:animate-[reading_linear_forwards]",
   "motion-reduce:[animation-timing-function:steps(10)]!",
 );
 
+/** What the user has opened to read. */
+type Explanation = "term" | "detail";
+
 interface BeatProps {
   readonly beat: CaptionView;
-  /** One of the caption's terms is being explained. */
-  readonly isDefinitionOpen: boolean;
-  readonly onDefinitionToggle: (isOpen: boolean) => void;
+  readonly explanation: Explanation | null;
+  readonly onExplain: (explanation: Explanation | null) => void;
 }
 
-function Beat({ beat, isDefinitionOpen, onDefinitionToggle }: BeatProps): ReactNode {
-  const spoken = captionTextOf(beat);
+function Beat({ beat, explanation, onExplain }: BeatProps): ReactNode {
+  const line = captionLineOf(beat);
   const held = useCluster((state) => isHeld(state) && state.clock.playing);
-  const ms = readingTime(spoken);
+  const ms = readingTime(line);
   useEffect(() => {
-    if (held) holdBeat(beat.id, isDefinitionOpen ? EXPLANATION_HOLD_MS : ms);
-  }, [held, beat.id, ms, isDefinitionOpen]);
+    if (held) holdBeat(beat.id, explanation ? EXPLANATION_HOLD_MS : ms);
+  }, [held, beat.id, ms, explanation]);
   const format = (words: string, above = ""): ReactNode => (
     <TrackedSuspense fallback={<AriaHidden>{words}</AriaHidden>}>
-      <Explained plain={AriaHidden} above={above} onDefinitionToggle={onDefinitionToggle}>
+      <Explained
+        plain={AriaHidden}
+        above={above}
+        onDefinitionToggle={(isOpen) => onExplain(isOpen ? "term" : null)}
+      >
         {words}
       </Explained>
     </TrackedSuspense>
   );
   return (
     <>
-      <FittedLines caption={spoken}>
-        <p
-          className="message motion-safe:transition-opacity starting:opacity-30"
-          style={lengthStyle(spoken.sentence)}
-        >
-          <MarkedSentence {...spoken} format={format} />
-        </p>
-        {spoken.more !== "" && (
-          <p className="more" style={lengthStyle(spoken.more)}>
-            {format(spoken.more, spoken.sentence)}
+      <FittedLines caption={line}>
+        <div key={beat.id} className="*:inline motion-safe:transition-opacity starting:opacity-30">
+          <p className="message">
+            <MarkedSentence {...line} format={format} />
           </p>
-        )}
+          {line.more !== "" && (
+            <>
+              {" "}
+              <p className="cause">{format(line.more, line.sentence)}</p>
+            </>
+          )}
+        </div>
+        {/* Not keyed, so that it keeps the keyboard's focus from one caption to the next. */}
+        <TrackedSuspense fallback={null}>
+          <CaptionDetail
+            caption={beat}
+            more={captionTextOf(beat).more}
+            isOpen={explanation === "detail"}
+            onToggle={(isOpen) => onExplain(isOpen ? "detail" : null)}
+          />
+        </TrackedSuspense>
       </FittedLines>
-      <TrackedSuspense fallback={null}>
-        <HowButton caption={beat} />
-      </TrackedSuspense>
-      {"wants" in beat.values && <ShowGap />}
       <i
+        key={beat.id}
         className={READING_BAR}
         {...OMIT_FROM_PICTURES}
         data-held={held}
@@ -164,11 +157,17 @@ function StoryDots(): ReactNode {
       show={(index) => storyTrack().show(index)}
       onEnd={(by) => storyTrack().onEnd(by)}
       className={clsx(
-        "absolute bottom-0 left-0 h-[0.34em] before:absolute before:inset-x-0 before:-top-1.5",
-        "before:bottom-0 low:hidden in-[.dock-caption]:hidden",
+        "h-6 text-smallest low:hidden in-[.dock-caption]:hidden",
+        "phone:absolute phone:bottom-0 phone:left-0 phone:h-3 phone:text-[1em]",
       )}
     />
   );
+}
+
+interface Pin {
+  readonly beat: CaptionView;
+  readonly turned: number;
+  readonly explanation: Explanation;
 }
 
 export function Caption(): ReactNode {
@@ -179,13 +178,13 @@ export function Caption(): ReactNode {
     return isInLab && beat && state.clock.marks.findLast(({ at }) => at <= beat.at)?.setup ? null : beat;
   });
   const turned = useCluster((state) => state.turned + state.epoch);
-  // Pins the beat while a term is explained, unless the user navigates.
-  const [pinned, setPinned] = useState<{ readonly beat: CaptionView; readonly turned: number } | null>(null);
-  const isPinned = pinned?.turned === turned;
-  const beat = isPinned ? pinned.beat : now;
+  // Pins the beat while it is explained, unless the user navigates.
+  const [lastPin, setPin] = useState<Pin | null>(null);
+  const pin = lastPin?.turned === turned ? lastPin : null;
+  const beat = pin?.beat ?? now;
   // The text depends on it.
   useConcealsLinks();
-  const spoken = beat && captionTextOf(beat);
+  const spoken = beat && captionLineOf(beat);
   // The tour narrates in this space.
   if (useIsOpen("tour")) return <div className="caption" />;
   return (
@@ -193,17 +192,12 @@ export function Caption(): ReactNode {
       <div aria-live="polite" aria-atomic="true" className="sr-only">
         {spoken && `${spoken.sentence} ${spoken.more}`}
       </div>
-      <div
-        className="caption"
-        data-caption={beat?.key ?? ""}
-        data-names-cause={(beat && NAMES_CAUSE.has(beat.key)) || undefined}
-      >
+      <div className="caption" data-caption={beat?.key ?? ""}>
         {beat ? (
           <Beat
-            key={beat.id}
             beat={beat}
-            isDefinitionOpen={isPinned}
-            onDefinitionToggle={(isOpen) => setPinned(isOpen ? { beat, turned } : null)}
+            explanation={pin?.explanation ?? null}
+            onExplain={(explanation) => setPin(explanation && { beat, turned, explanation })}
           />
         ) : (
           <Welcome />

@@ -1,4 +1,4 @@
-/** Opens the picture that explains a caption, if there is one. */
+/** Opens the picture that explains a row of the story's list, if there is one. */
 import type { ReactNode } from "react";
 import type { CaptionView } from "../../../worker/protocol/protocol";
 import { openInside } from "../../core/actions/inside-actions";
@@ -12,7 +12,7 @@ export function HowButton({ caption }: { readonly caption: CaptionView }): React
   const place = scene && placeOfCaption(caption, scene);
   return (
     place && (
-      <Button className="how" onClick={() => openInside(place)}>
+      <Button tone="plain" className="h-6 flex-none" onClick={() => openInside(place)}>
         {text.story.how}
       </Button>
     )

@@ -7,7 +7,6 @@ import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { useIsOpen } from "../../core/navigation/navigation";
 import { embedded, useUi } from "../../core/settings/ui-store";
 import { Caption } from "../caption/caption";
-import { Opening } from "../caption/greeting";
 import { Offers } from "../caption/offers";
 import { Health } from "../status/health";
 import { part } from "../../core/lazy-parts/lazy-parts";
@@ -44,7 +43,6 @@ export function MachinesView({ small, status }: ViewProps): ReactNode {
     return (
       <Stage>
         {status}
-        {running && <Opening />}
         {isTwin && !present && <StandInNote />}
         {running && (present || !docked) && <Caption />}
         {running && (present || !docked) && <Offers />}

@@ -3,7 +3,7 @@ import type { CaptionText } from "../../../i18n/captions";
 import { useFittedText } from "./use-fitted-text";
 
 interface Props {
-  readonly caption: CaptionText;
+  readonly caption: Pick<CaptionText, "sentence" | "more">;
   readonly children: ReactNode;
 }
 
