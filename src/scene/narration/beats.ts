@@ -205,6 +205,9 @@ const SUPERSEDES: { readonly [K in CaptionKey]?: readonly CaptionKey[] } = {
   "kubelet-unreachable": ["refused"],
 };
 
+/** The steps of joining. Of workers that were added together, only the first to take each step is narrated. */
+const JOINING: ReadonlySet<CaptionKey> = new Set(["node-registered", "node-ready"]);
+
 /** A zone outage is one beat, regardless of its number of machines. */
 const isOfZone = ({ values, at }: CaptionView, other: CaptionView): boolean =>
   "fault" in values && values.fault === "zone-outage" && at === other.at && other.key.startsWith("power-");
@@ -239,6 +242,8 @@ export class Narrator {
   #hasEnded = false;
   /** The deduplication key of the last closing beat, until a deletion reopens its story. */
   #lastEnding: string | undefined;
+  /** True in the story of several added workers. */
+  #isGrowing = false;
 
   get hasPending(): boolean {
     return this.isCollecting || this.hasQueued;
@@ -261,6 +266,7 @@ export class Narrator {
   reset(): void {
     this.#narrated.clear();
     this.#hasEnded = false;
+    this.#isGrowing = false;
     this.#lastEnding = undefined;
     this.#pending = [];
     this.#queue = [];
@@ -269,7 +275,9 @@ export class Narrator {
   /** @param drawn by default, everything is drawn */
   add(caption: CaptionView, drawn?: DrawnParts): void {
     const nameOf = DEDUP_KEYS[caption.key] as ((values: object) => string | undefined) | undefined;
-    const subject = nameOf?.(caption.values);
+    if (caption.key === "you-added-worker") this.#isGrowing = caption.values.count !== undefined;
+    const subject = this.#isGrowing && JOINING.has(caption.key) ? "" : nameOf?.(caption.values);
+    if (this.#isGrowing && caption.key === "power-back") return;
     if (subject === undefined || caption.weight === 0 || this.#yieldsToUserWorkloads(caption)) return;
     if (precedesEnding(caption))
       this.#pending = this.#pending.map((one) =>

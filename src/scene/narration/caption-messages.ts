@@ -198,7 +198,8 @@ export interface CaptionMessages
   "you-killed-process": OfHost & { readonly process: string };
   "you-killed-container": OfContainer & { readonly pod: string; readonly hangs?: true };
   "you-leaked-memory": { readonly pod: string };
-  "you-added-worker": object;
+  /** `count` is set for several. */
+  "you-added-worker": { readonly count?: number };
   "you-removed-worker": OfHost;
   "you-slowed-disk": OfHost & { readonly factor: number };
   "you-set-traffic": { readonly rate: number };

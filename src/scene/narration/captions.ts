@@ -112,7 +112,7 @@ function commandSentence(c: Command): Sentence | undefined {
         `pods/${c.namespace}/${c.pod}`,
       ]);
     case "add-worker":
-      return makeSentence("you-added-worker", {}, 2, []);
+      return makeSentence("you-added-worker", c.count && c.count > 1 ? { count: c.count } : {}, 2, []);
     case "remove-worker":
       return makeSentence("you-removed-worker", { host: c.host }, 2, [c.host]);
     case "add-master":

@@ -28,7 +28,7 @@ export interface UserActionValues {
   "bad-link": OfLink;
   "slow-disk": OfHost & { readonly factor: number };
   fault: Pick<FaultCommand, "fault" | "target" | "on">;
-  "add-worker": object;
+  "add-worker": { readonly count?: number };
   "remove-worker": OfHost;
   "add-master": object;
   "remove-master": OfHost;

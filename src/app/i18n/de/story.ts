@@ -119,10 +119,10 @@ const captionMessages: StoryMessages["captions"] = {
       ? `Du hast das Programm ${container ? `im Container ${container} von` : "in"} ${pod} zum Hängen gebracht.`
       : `Du hast ${theContainer(container)} von ${pod} beendet.`,
   "you-leaked-memory": leakCaption,
-  "you-added-worker": () => [
-    "Du hast eine Maschine hinzugefügt.",
-    "Sie startet und tritt dem Cluster als Worker bei.",
-  ],
+  "you-added-worker": ({ count }) =>
+    count
+      ? [`Du hast ${count} Maschinen hinzugefügt.`, "Sie starten und treten dem Cluster als Worker bei."]
+      : ["Du hast eine Maschine hinzugefügt.", "Sie startet und tritt dem Cluster als Worker bei."],
   "you-removed-worker": ({ host }) => `Du hast ${host} für immer entfernt.`,
   "you-slowed-disk": ({ host, factor }) =>
     factor === 1

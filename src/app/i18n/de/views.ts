@@ -17,7 +17,7 @@ const actionMessages: Translations["views"]["actions"] = {
   fault: ({ fault, target, on }) => faultCaptions[fault].mark[on ? 0 : 1].replace("%", target),
   "trace-request": ({ url }) => `Anfrage an ${url}`,
   "send-request": ({ host, service }) => `Anfrage an ${service} über ${host}`,
-  "add-worker": () => "Worker hinzufügen",
+  "add-worker": ({ count = 1 }) => (count > 1 ? `${count} Worker hinzufügen` : "Worker hinzufügen"),
   "add-master": () => "Master hinzufügen",
   "start-component": ({ host, component }) =>
     `${component}${component === "kube-proxy" ? "" : ` auf ${host}`} starten`,

@@ -138,7 +138,10 @@ const captionMessages: StoryMessages["captions"] = {
       ? `You made the program in ${container ? `${theContainer(container)} of ` : ""}${pod} hang.`
       : `You killed ${theContainer(container)} of ${pod}.`,
   "you-leaked-memory": leakCaption,
-  "you-added-worker": () => ["You added a machine.", "It boots and will join as a worker."],
+  "you-added-worker": ({ count }) =>
+    count
+      ? [`You added ${count} machines.`, "They boot and will join as workers."]
+      : ["You added a machine.", "It boots and will join as a worker."],
   "you-removed-worker": ({ host }) => `You removed ${host} permanently.`,
   "you-slowed-disk": ({ host, factor }) =>
     factor === 1

@@ -21,7 +21,7 @@ const actionMessages: ActionMessages = {
   fault: ({ fault, target, on }) => faultCaptions[fault].mark[on ? 0 : 1].replace("%", target),
   "trace-request": ({ url }) => `request to ${url}`,
   "send-request": ({ host, service }) => `request to ${service} through ${host}`,
-  "add-worker": () => "add worker",
+  "add-worker": ({ count = 1 }) => (count > 1 ? `add ${count} workers` : "add worker"),
   "add-master": () => "add master",
   "start-component": ({ host, component }) =>
     `start ${component}${component === "kube-proxy" ? "" : ` on ${host}`}`,
