@@ -176,7 +176,7 @@ it("selects the same list of pods until one of them changes", () => {
 });
 
 it("counts the pods of a StatefulSet and a DaemonSet", () => {
-  const { harness, card } = start();
+  const { harness, card, bar } = start();
   for (const [kind, name] of [
     ["StatefulSet", "db"],
     ["DaemonSet", "log"],
@@ -194,6 +194,7 @@ it("counts the pods of a StatefulSet and a DaemonSet", () => {
   harness.run(10 * SECOND);
   expect(card(true, "StatefulSet/default/db")).toMatch(/^2 \[1\] 1 0 \(\w*ImagePull\w*\) 0$/);
   expect(card(true, "DaemonSet/default/log")).toMatch(/^3 3 3 \[0\] \(\w*ImagePull\w*\) 0$/);
+  expect(bar("DaemonSet/default/log")).toMatch(/^…; \w*ImagePull\w*; one for each eligible node$/);
 });
 
 it("reports a workload's autoscaler, its reason for scaling, and the budget", () => {

@@ -181,8 +181,8 @@ const terminatingOf = (pods: readonly PodView[]): number =>
 const TONE_ORDER = ["bad", "warn", undefined] as const;
 
 /**
- * The notes beside the bar's milestones, failures first. Adds an autoscaler's name, a rollout, and the terminating pods,
- * which no count includes.
+ * The notes beside the bar's milestones, failures first. Adds an autoscaler's name, a rollout, and the terminating
+ * pods, which no count includes.
  */
 export function barNotesOf(
   workload: WorkloadView,
