@@ -24,14 +24,14 @@ import { RulesSymbol } from "./rules-symbol";
 import { VerdictNote } from "./verdicts";
 import { MachineVersion } from "./version-label";
 
-/** The minimum widths, for the smallest text, of a countdown with its whole words, and of a status with them. */
+/** Minimum widths: of a countdown and of a status with whole words, for the smallest text; of a head; and of a card. */
 const WIDTH = {
   countdown: 155,
   status: 150,
   twoTruths: 200,
   oneWord: 130,
   nameAndPower: 112,
-  narrowCard: 228,
+  largeName: 124, narrowCard: 228,
 };
 
 function Status({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {
@@ -76,6 +76,7 @@ export const MachineCard = memo(function MachineCard({ id, plan, places }: Machi
       status={null}
       data-kind={host.kind}
       data-form={form}
+      data-large-name={(form !== "signs" && head.w >= WIDTH.largeName) || undefined}
       data-open={!isCompact}
       data-narrow={plan.w < WIDTH.narrowCard || undefined}
     >
