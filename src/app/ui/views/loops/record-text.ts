@@ -88,7 +88,7 @@ const STATUS = { min: 3.9, aligned: 5.8, max: 9 };
 const VERSION_PADDING = 0.9;
 const MIN_INLINE_WIDTH = 18.5;
 /** The height of a row with two lines, the size of its values as in `board.css`, and the gap between its columns. */
-const TALL = { height: 2.2, scale: 1.2, gap: 1 };
+const TALL = { height: 2.2, scale: 1.15, gap: 1 };
 
 /**
  * The names get their width first. The result does not depend on a status, so that no column moves during a story.
