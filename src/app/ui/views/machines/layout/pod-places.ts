@@ -32,8 +32,8 @@ export interface PodNeeds {
   /** Slots of narrated or selected pods, which keep their names among squares. */
   readonly named: readonly number[];
   readonly states?: readonly PodStateNeed[];
-  /** The slots up to the last user pod. The others are empty. */
-  readonly used?: number;
+  /** Set if a pod has failed: the slots up to the last user pod. Its state then takes the width of the empty ones. */
+  readonly used?: number | undefined;
 }
 
 /** The layout with its pods, by machine. */
@@ -42,6 +42,8 @@ export interface StagePlaces extends StageLayout {
 }
 
 export const POD_GAP = 6;
+/** Between the two columns of several rows, a Service's lines have room for their marks. */
+const LANE = 26;
 export const VOLUME_HEIGHT = 21;
 /** A tile is no larger than this, unless its name or its state needs the width. */
 const MAX_TILE = { w: 124, h: 96 };
@@ -53,7 +55,7 @@ const ERROR_SPARE = 3.5;
 const MIN_SQUARE = 24;
 const SIDES = [48, 44, 40, 34, 29, MIN_SQUARE, 20, 16, 12, 9, 7];
 
-export const lettersIn = (w: number, font = 20): number => Math.floor((w / font - TILE.across) / TILE.letter);
+const lettersIn = (w: number, font: number): number => Math.floor((w / font - TILE.across) / TILE.letter);
 const widthOf = (letters: number, font: number): number =>
   (Math.min(LETTERS.max, letters) * TILE.letter + TILE.across) * font;
 const heightOf = (rows: number, font: number): number => (rows * TILE.row + TILE.down) * font;
@@ -91,10 +93,12 @@ function asTiles(
   const below = demands.volumes ? VOLUME_HEIGHT : 0;
   const widest = Math.max(MAX_TILE.w, widthOf(letters + 1, font));
   for (let rows = 1; rows <= slots.length; rows++) {
-    const h = Math.min(MAX_TILE.h, Math.floor((area.h + POD_GAP) / rows) - POD_GAP - below);
-    if (h < Math.max(MIN_SQUARE, heightOf(demands.rows, font))) return undefined;
     const columns = Math.ceil(slots.length / rows);
     const usual = Math.floor(Math.min(widest, (area.w + POD_GAP) / columns - POD_GAP));
+    // A narrow tile is no taller than its four rows of text need.
+    const tallest = Math.min(MAX_TILE.h, Math.max(4.8 * font, Math.round(0.8 * usual)));
+    const h = Math.min(Math.floor(tallest), Math.floor((area.h + POD_GAP) / rows) - POD_GAP - below);
+    if (h < Math.max(MIN_SQUARE, heightOf(demands.rows, font))) return undefined;
     const places = new Map<number, PodPlace>();
     for (let row = 0; row < rows; row++) {
       const own = slots.slice(row * columns, (row + 1) * columns);
@@ -107,10 +111,12 @@ function asTiles(
       const widths =
         (h < heightOf(3, font) && widthsIn(area.w, usual, Math.max(min, usual), needed(ERROR_SPARE))) ||
         widthsIn(area.w, usual, min, needed(0));
+      const [left = 0, second = 0] = widths ?? [];
+      const gap = rows > 1 && columns === 2 ? Math.min(LANE, area.w - left - second) : POD_GAP;
       let { x } = area;
       for (const [at, w] of widths?.entries() ?? []) {
         places.set(own[at] ?? 0, { x, y: area.y + row * (h + below + POD_GAP), w, h, level: "tile" });
-        x += w + POD_GAP;
+        x += w + gap;
       }
     }
     if (places.size === slots.length) return places;
@@ -174,9 +180,7 @@ export function placePods({ pods: area, form }: CardPlan, needs: PodNeeds): PodP
   const font = textSizeOf(form);
   const { states = [], volumes } = needs;
   const errors = states.filter(({ isError }) => isError);
-  // An error takes the width of the empty slots first.
-  const length = errors.length > 0 ? (needs.used ?? needs.slots) : needs.slots;
-  const slots = [...Array.from({ length }, (_, slot) => slot), ...needs.opened];
+  const slots = [...Array.from({ length: needs.used ?? needs.slots }, (_, slot) => slot), ...needs.opened];
   // A name loses its suffix or its start, but no more, while there is another way.
   const letters = Math.max(LETTERS.suffix, needs.letters - LETTERS.suffix);
   const rows = area.h < heightOf(2, font) ? 1 : 2;

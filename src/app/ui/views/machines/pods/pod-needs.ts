@@ -2,12 +2,14 @@
 import { isInSystemNamespace } from "../../../../../shared/kubernetes/system-namespace";
 import type { PodView } from "../../../../worker/protocol/protocol";
 import { namespacePrefix, spansNamespaces } from "../../shared/kit/pod-namespaces";
-import { isFilled, lookOf } from "../../shared/kit/pod-state";
+import { isFilled, isGhost, lookOf } from "../../shared/kit/pod-state";
 import { stateWidth, TILE, wordWidth } from "../../shared/kit/pod-tile";
 import type { PodNeeds, PodStateNeed } from "../layout/pod-places";
 
 /** An error keeps this width while its word alternates, as between Error and CrashLoopBackOff. */
 const ERROR_WIDTH = wordWidth("CrashLoopBackOff") + TILE.across;
+
+const hasFailed = (pod: PodView): boolean => pod.look === "crash" || isGhost(pod, true);
 
 function stateNeed(pod: PodView): PodStateNeed {
   const isError = lookOf(pod, true) === "crash";
@@ -23,7 +25,9 @@ export const podNeeds = (
   opened: visible.filter(isInSystemNamespace).map(({ slot }) => slot),
   named: visible.filter(({ uid }) => highlighted.includes(uid)).map(({ slot }) => slot),
   states: visible.filter((pod) => !isFilled(pod, true)).map(stateNeed),
-  used: (visible.findLast((pod) => !isInSystemNamespace(pod))?.slot ?? -1) + 1,
+  used: visible.some(hasFailed)
+    ? (visible.findLast((pod) => !isInSystemNamespace(pod))?.slot ?? -1) + 1
+    : undefined,
 });
 
 /** Characters to reserve for user pod names: the 80th percentile, so a rare long name is truncated. */

@@ -33,7 +33,7 @@ const CLAIMS_SHARE = 0.55;
 const BOX = { padding: 20, title: 38, row: 32 };
 
 export interface WaitingRowProps {
-  readonly width?: number;
+  readonly width: number;
   /** With space for several rows, the pods are drawn in a box. */
   readonly height?: number;
   readonly textScale?: number;
@@ -41,7 +41,7 @@ export interface WaitingRowProps {
 
 /** Pods without a machine, drawn between the masters and the workers. Hidden ones keep their `data-*` hooks. */
 export const WaitingRow = memo(function WaitingRow({
-  width = Infinity,
+  width,
   height = 0,
   textScale = 1,
 }: WaitingRowProps): ReactNode {
@@ -70,7 +70,7 @@ function WaitingPods({
   const sign = useWorkloadLetter(pods[0]?.workload ?? "");
   const isBox = height > WAITING_ROW_HEIGHT;
   // A box wraps.
-  const isLine = claims.length > 0 && !isBox && rowWidth < Infinity;
+  const isLine = claims.length > 0 && !isBox;
   const fit = isLine
     ? fitClaims(claims, (rowWidth / textScale) * (pods.length > 0 ? CLAIMS_SHARE : 1))
     : undefined;

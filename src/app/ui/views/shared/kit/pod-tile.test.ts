@@ -68,6 +68,7 @@ it.each<[string, PodView, number, number, string]>([
   ["crashing", CRASHING, 9.4, 4.8, "1.0 3 / web-x7k2p / CrashLoopBackOff / restart in"],
   ["crashing", CRASHING, 12.8, 2.35, "x7k2p 3 restart in / CrashLoopBackOff"],
   ["crashing", CRASHING, 9.4, 1.4, "CrashLoopBackOff"],
+  ["crashing", CRASHING, 8.2, 3.4, "1.0 x7k2p 3 / CrashLoopBackOff / restart in"],
   ["crashing", CRASHING, 6.2, 4.8, "1.0 3 / web-x7k2p / Crashed"],
   ["pulling", NO_IMAGE, 9.4, 4.8, "1.0 / web-x7k2p / ImagePullBackOff / next pull in"],
 ])("fits a %s pod into a tile (%#)", (_, pod, w, h, words) => expect(wordsOf(pod, w, h)).toBe(words));

@@ -1,4 +1,5 @@
 /** Chooses what a pod shows in a tile of a known size, and in which rows. Sizes are in em. */
+import type { CSSProperties } from "react";
 import type { PodView } from "../../../../../scene/model/pods";
 import { text } from "../../../../i18n/text";
 import { nextBackoff, retryText } from "./backoff";
@@ -54,6 +55,16 @@ export const wordWidth = (words: string): number =>
   0.025 * words.length +
   0.27 * (countIn(words, /[mwMW@…]/g) - countIn(words, /[fijlrtI.:/]/g));
 
+/** A word for a state is drawn this much narrower at most, before a shorter one replaces it. */
+const MIN_CONDENSED = 0.85;
+
+export function condensing(word: string, { w }: Room): CSSProperties | undefined {
+  const [whole, width] = [wordWidth(word), w - TILE.across];
+  return whole > width
+    ? { scale: `${width / whole} 1`, marginInline: `${(width - whole) / 2}em` }
+    : undefined;
+}
+
 const restartsWidth = (count: string): number => 1.1 + 0.62 * count.length;
 
 /** The width of a tile that has the pod's state whole, and its back-off beside its restart count. */
@@ -102,7 +113,8 @@ function candidatesOf(pod: PodView, width: number, lines: number, options: TileO
   const [look, isReady] = [lookOf(pod, truth), isFilled(pod, truth)];
   // In a single line, only an error's word comes before the name.
   const isWorded = !isReady && !isSquare && (lines > 1 || look === "crash");
-  const word = (isWorded && podWordings(pod, truth).find((one) => wordWidth(one) <= width + 0.01)) || "";
+  const word =
+    (isWorded && podWordings(pod, truth).find((one) => wordWidth(one) * MIN_CONDENSED <= width)) || "";
   const backoff = isSquare ? undefined : nextBackoff(pod, truth);
   const retry = backoff ? retryText(backoff) : "";
   const ready = count && look !== "believed" && !isSquare ? `${count.ready}/${count.total}` : "";
@@ -112,7 +124,7 @@ function candidatesOf(pod: PodView, width: number, lines: number, options: TileO
   const isIconFirst = !isReady && !word;
   const icon: Candidate = ["icon", isSquare && isReady ? "" : look, ICON + (isIconFirst ? 0 : SLACK)];
   const all: Candidate[] = [
-    ["word", word, wordWidth(word)],
+    ["word", word, Math.min(width, wordWidth(word))],
     ...(isIconFirst ? [icon] : []),
     ["restarts", restarts > 0 ? `${restarts}` : "", restartsWidth(`${restarts}`)],
     ["retry", retry, wordWidth(retry) + COUNTDOWN],
@@ -129,14 +141,16 @@ function candidatesOf(pod: PodView, width: number, lines: number, options: TileO
 /** Takes the parts that fit into a row. The name and the tag grow into what is left when their turn comes. */
 function fitRow(pod: PodView, parts: readonly Candidate[], width: number, options: TileOptions): Candidate[] {
   let left = width + TILE.gap;
+  // A name leaves room for a short tag, and in a row of its own a margin.
   const hasTag = parts.some(([kind]) => kind === "tag");
+  const kept = hasTag ? wordWidth("1.0") + TILE.gap : parts.length === 1 ? SLACK : 0;
   return parts.flatMap(([kind, words, least]): Candidate[] => {
     const free = left - TILE.gap;
     if ((kind === "name" ? Math.min(least, MIN_LETTERS.name * TILE.letter) : least) > free + 0.01) return [];
     let part: Candidate = [kind, words, least];
     if (kind === "tag") part = [kind, tagIn(words, free), wordWidth(tagIn(words, free))];
     if (kind === "name") {
-      const forName = Math.min(free, Math.max(least, free - (hasTag ? wordWidth("1.0") + TILE.gap : 0)));
+      const forName = Math.min(free, Math.max(least, free - kept));
       const name = nameIn(pod, Math.floor(forName / TILE.letter + 0.01), options);
       part = [kind, name, name.length * TILE.letter];
     }

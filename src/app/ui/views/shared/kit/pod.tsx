@@ -22,7 +22,7 @@ import {
   podTitle,
   podWordings,
 } from "./pod-state";
-import { stateWidth, tileOf, wordWidth, type Room, type TilePart } from "./pod-tile";
+import { condensing, tileOf, wordWidth, type Room, type TilePart } from "./pod-tile";
 import { Name } from "./text";
 
 /** The version of an image. That of the workload's spec is filled, and the others are outlined and square. */
@@ -42,7 +42,7 @@ export function Version({
 
 /**
  * A pod's density.
- * - `tile`: the image's tag, the name, and the state unless it is ready, as far as they fit its `room`
+ * - `tile`: the image's tag, the name, and the state unless it is ready, as far as they fit its `room`, which it needs
  * - `card`: the name, and a line for the state
  * - `name`: an icon and the name
  * - `square`: an icon or the workload's letter, and the tag if it fits its `room`
@@ -71,8 +71,6 @@ interface PodProps extends ComponentProps<"button"> {
   readonly detail?: ReactNode;
 }
 
-/** A tile without a `room` has two rows, and this width unless its state needs more. */
-const TILE_ROOM: Room = { w: 7, h: 2.75 };
 /** The widths of a card's border and padding, and of its icon (em). */
 const CARD = { padding: 1, icon: 1 };
 
@@ -107,12 +105,11 @@ type FaceProps = Pick<PodProps, "pod" | "level" | "room" | "isGone" | "badge" | 
   readonly isStateMarked: boolean;
 };
 
-function TileFace({ pod, level, room, truth, sign }: FaceProps): ReactNode {
+function TileFace({ pod, level, room, truth, sign }: FaceProps & { readonly room: Room }): ReactNode {
   const [letter, showsNamespace] = [useWorkloadLetter(pod.workload), useShowsNamespaces()];
   const keepsSuffix = letter === "" && !isInSystemNamespace(pod);
-  const size = room ?? { ...TILE_ROOM, w: Math.max(TILE_ROOM.w, stateWidth(pod, truth)) };
   const isSquare = level === "square";
-  const { rows, isTagLarge } = tileOf(pod, size, { truth, sign, isSquare, keepsSuffix, showsNamespace });
+  const { rows, isTagLarge } = tileOf(pod, room, { truth, sign, isSquare, keepsSuffix, showsNamespace });
   const shown = new Map(rows.flat());
   const draw = ([kind, words]: TilePart): ReactNode => {
     if (kind === "icon") return isFilled(pod, truth) ? <Box /> : <PodStateIcon look={lookOf(pod, truth)} />;
@@ -122,6 +119,7 @@ function TileFace({ pod, level, room, truth, sign }: FaceProps): ReactNode {
     return (
       <span
         className={kind === "name" ? "podname" : `pod-${kind}`}
+        style={kind === "word" ? condensing(words, room) : undefined}
         data-large={(kind === "tag" && isTagLarge) || undefined}
       >
         {words}
@@ -221,7 +219,16 @@ export const Pod = memo(function Pod({
   const letter = useLetterBesideName(pod.workload, level !== "square");
   const change = isGone ? "gone" : podChange(isUnmarked ? undefined : before, pod, truth, !isApartFromNode);
   const isChanged = change === "changed";
-  const Drawn = !isGone && (level === "tile" || (level === "square" && room)) ? TileFace : Face;
+  const face = {
+    pod,
+    isGone,
+    badge,
+    detail,
+    truth,
+    isChanged,
+    sign: omitsLetter ? "" : letter,
+    isStateMarked: isChanged && !isCauseMarked,
+  };
   const hasOwnDescription = rest["aria-describedby"] ?? rest["aria-description"];
   return (
     <button
@@ -233,12 +240,11 @@ export const Pod = memo(function Pod({
       tabIndex={level === "dot" && !isAbnormal(pod, truth) ? -1 : undefined}
       {...rest}
     >
-      <Drawn
-        {...{ pod, room, isGone, badge, detail, truth, isChanged }}
-        level={isGone && level === "tile" ? "card" : level}
-        sign={omitsLetter ? "" : letter}
-        isStateMarked={isChanged && !isCauseMarked}
-      />
+      {room && !isGone && (level === "tile" || level === "square") ? (
+        <TileFace {...face} level={level} room={room} />
+      ) : (
+        <Face {...face} level={level === "tile" ? "card" : level} room={room} />
+      )}
       {children}
       {hasOwnDescription && !isGone && <Unshown facts={[podTitle(pod, truth)]} />}
     </button>
