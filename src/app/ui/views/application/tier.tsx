@@ -86,7 +86,7 @@ function Workload({ tier, card, layout, descriptions }: TierProps & { readonly c
             key={pod.uid}
             style={placeAt(box)}
             level={own.level}
-            room={own.level === "card" ? box : undefined}
+            size={own.level === "card" ? box : undefined}
             isApartFromNode
             detail={
               isIsolated &&

@@ -64,7 +64,7 @@ function Pods(
               key={pod.uid}
               pod={pod}
               level={level}
-              room={level === "card" ? { w: cell.w / font, h: cell.h / font } : undefined}
+              size={level === "card" ? { w: cell.w / font, h: cell.h / font } : undefined}
               isGone={gone.includes(pod)}
               isUnmarked={isBusy && !subjects.includes(pod.uid)}
               badge={badgeOf(pod, cell)}

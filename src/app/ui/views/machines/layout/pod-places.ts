@@ -1,6 +1,6 @@
 /** Lays out pods on their machine: as tiles while they fit, and then as squares of decreasing size. */
 import { textSizeOf, type CardPlan } from "./card-plans";
-import { bottom, onCard, right, type Rect } from "../../shared/kit/geometry";
+import { bottom, onCard, right, type Rect, type Size } from "../../shared/kit/geometry";
 import { TILE } from "../../shared/kit/pod-tile";
 import type { StageLayout } from "./layout";
 
@@ -47,9 +47,9 @@ const LANE = 26;
 export const VOLUME_HEIGHT = 21;
 /** A tile is no larger than this, unless its name or its state needs the width. */
 const MAX_TILE = { w: 124, h: 96 };
-/** The length of a name's random suffix with its hyphen, of a name such as `web-x7k2p`, and the most to make room for. */
-const LETTERS = { suffix: 6, usual: 9, max: 28 };
-/** What an error takes beyond its word, so that its name fits beside its back-off (em). */
+/** The lengths of a name's random suffix with its hyphen, of `web-x7k2p`, and of the longest name to fit. */
+const LETTERS = { suffix: 6, default: 9, max: 28 };
+/** The width that an error takes beyond its word, so that its name fits beside its back-off (em). */
 const ERROR_SPARE = 3.5;
 /** The smallest square that is a target for a pointer. */
 const MIN_SQUARE = 24;
@@ -60,7 +60,7 @@ const widthOf = (letters: number, font: number): number =>
   (Math.min(LETTERS.max, letters) * TILE.letter + TILE.across) * font;
 const heightOf = (rows: number, font: number): number => (rows * TILE.row + TILE.down) * font;
 
-/** What one attempt to place tiles insists on. */
+/** The requirements of one attempt to place tiles. */
 interface Demands {
   readonly rows: number;
   readonly letters: number;
@@ -69,13 +69,8 @@ interface Demands {
 }
 
 /** Widens the tiles whose state needs it, at the expense of the others. Undefined if those get too narrow. */
-function widthsIn(
-  total: number,
-  usual: number,
-  min: number,
-  needed: readonly number[],
-): number[] | undefined {
-  for (let w = usual; w >= min; w--) {
+function widthsIn(total: number, max: number, min: number, needed: readonly number[]): number[] | undefined {
+  for (let w = max; w >= min; w--) {
     const widths = needed.map((one) => Math.max(w, one));
     if (widths.reduce((sum, one) => sum + one + POD_GAP, -POD_GAP) <= total) return widths;
   }
@@ -94,9 +89,9 @@ function asTiles(
   const widest = Math.max(MAX_TILE.w, widthOf(letters + 1, font));
   for (let rows = 1; rows <= slots.length; rows++) {
     const columns = Math.ceil(slots.length / rows);
-    const usual = Math.floor(Math.min(widest, (area.w + POD_GAP) / columns - POD_GAP));
+    const max = Math.floor(Math.min(widest, (area.w + POD_GAP) / columns - POD_GAP));
     // A narrow tile is no taller than its four rows of text need.
-    const tallest = Math.min(MAX_TILE.h, Math.max(4.8 * font, Math.round(0.8 * usual)));
+    const tallest = Math.min(MAX_TILE.h, Math.max(4.8 * font, Math.round(0.8 * max)));
     const h = Math.min(Math.floor(tallest), Math.floor((area.h + POD_GAP) / rows) - POD_GAP - below);
     if (h < Math.max(MIN_SQUARE, heightOf(demands.rows, font))) return undefined;
     const places = new Map<number, PodPlace>();
@@ -109,8 +104,8 @@ function asTiles(
         });
       const min = widthOf(demands.letters, font);
       const widths =
-        (h < heightOf(3, font) && widthsIn(area.w, usual, Math.max(min, usual), needed(ERROR_SPARE))) ||
-        widthsIn(area.w, usual, min, needed(0));
+        (h < heightOf(3, font) && widthsIn(area.w, max, Math.max(min, max), needed(ERROR_SPARE))) ||
+        widthsIn(area.w, max, min, needed(0));
       const [left = 0, second = 0] = widths ?? [];
       const gap = rows > 1 && columns === 2 ? Math.min(LANE, area.w - left - second) : POD_GAP;
       let { x } = area;
@@ -125,7 +120,7 @@ function asTiles(
 }
 
 /** The size of a pod that stays a tile among squares. */
-type Kept = readonly [slot: number, size: Pick<Rect, "w" | "h">];
+type Kept = readonly [slot: number, size: Size];
 
 function inRows(
   area: Rect,
@@ -163,7 +158,7 @@ function asSquares(area: Rect, slots: readonly number[], font: number, needs: Po
     ...needs.named
       .filter((slot) => !errors.some((one) => one.slot === slot))
       .map((slot): Kept => {
-        const letters = Math.max(LETTERS.usual, Math.min(needs.letters, lettersIn(area.w, font)));
+        const letters = Math.max(LETTERS.default, Math.min(needs.letters, lettersIn(area.w, font)));
         return [slot, { w: widthOf(letters, font), h: line }];
       }),
   ].filter(([, { w }]) => w <= area.w);
@@ -184,7 +179,7 @@ export function placePods({ pods: area, form }: CardPlan, needs: PodNeeds): PodP
   // A name loses its suffix or its start, but no more, while there is another way.
   const letters = Math.max(LETTERS.suffix, needs.letters - LETTERS.suffix);
   const rows = area.h < heightOf(2, font) ? 1 : 2;
-  const least = rows === 1 ? LETTERS.usual : LETTERS.suffix;
+  const least = rows === 1 ? LETTERS.default : LETTERS.suffix;
   const attempts: Demands[] = [
     { rows, letters: Math.max(least, letters), volumes, states },
     { rows, letters: least, volumes, states },

@@ -67,7 +67,7 @@ function PodGrid({ host, level, mode }: PodsProps): ReactNode {
   const grid = useRef<HTMLDivElement>(null);
   const { width = TILE.w } = useSizeInEm(grid) ?? {};
   const columns = Math.max(1, Math.floor((width + TILE.gap) / (TILE.w + TILE.gap)));
-  const room = level === "tile" ? { w: (width + TILE.gap) / columns - TILE.gap, h: TILE.h } : undefined;
+  const size = level === "tile" ? { w: (width + TILE.gap) / columns - TILE.gap, h: TILE.h } : undefined;
   const all = [...pods, ...gone];
   const cells = host
     ? inSlots(all)
@@ -78,7 +78,7 @@ function PodGrid({ host, level, mode }: PodsProps): ReactNode {
     <div
       ref={grid}
       className="phone-pods"
-      style={room && { grid: `auto-flow ${TILE.h}em / repeat(${columns}, minmax(0, 1fr))` }}
+      style={size && { grid: `auto-flow ${TILE.h}em / repeat(${columns}, minmax(0, 1fr))` }}
       data-level={level}
       hidden={cells.length === 0}
     >
@@ -88,7 +88,7 @@ function PodGrid({ host, level, mode }: PodsProps): ReactNode {
             key={pod.uid}
             pod={pod}
             level={level}
-            room={room}
+            size={size}
             isGone={gone.includes(pod)}
             detail={showsNamespace && pod.namespace}
           />

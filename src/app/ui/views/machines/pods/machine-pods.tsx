@@ -27,8 +27,8 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
     () =>
       new Map(
         [...places].map(([slot, place]) => {
-          const room = { w: place.w / fontSize, h: place.h / fontSize };
-          return [slot, { level: place.level, room, style: { ...styleOf(place), fontSize } }];
+          const size = { w: place.w / fontSize, h: place.h / fontSize };
+          return [slot, { level: place.level, size, style: { ...styleOf(place), fontSize } }];
         }),
       ),
     [places, fontSize],

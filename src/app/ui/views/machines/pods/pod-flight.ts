@@ -18,13 +18,11 @@ const isInSight = ({ width, top, bottom }: DOMRect): boolean => width > 0 && bot
 
 function cloneOf(pod: Element, from: DOMRect): HTMLElement {
   const clone = document.createElement("div");
-  clone.className = "pod";
+  clone.className = "pod pointer-events-none fixed top-0 left-0 z-float items-center overflow-hidden text-lg";
   clone.ariaHidden = "true";
   clone.textContent = pod.querySelector(".podname")?.textContent ?? "";
   for (const name of ["data-look", "data-fill"]) clone.setAttribute(name, pod.getAttribute(name) ?? "");
   clone.dataset["flying"] = "";
-  clone.style.cssText =
-    "position:fixed;top:0;left:0;z-index:var(--layer-float);align-items:center;overflow:hidden;font-size:var(--text);pointer-events:none";
   Object.assign(clone.style, frameOf(from));
   document.querySelector("main")?.append(clone);
   return clone;

@@ -99,7 +99,7 @@ function WaitingPods({
   const hasLabel = isBox || width >= textScale * LABEL_WIDTH + requestsWidth + letter * letters + margin;
   const revisionChars = pods.slice(0, MAX_SHOWN).some(({ revision }) => revision) ? FIGURE_CHARS : 0;
   const podWidth = letter * (letters + revisionChars) + around;
-  const room = { w: podWidth / fontSize, h: TILE.row + TILE.down };
+  const size = { w: podWidth / fontSize, h: TILE.row + TILE.down };
   const columns = Math.floor(
     (width - requestsWidth - (isBox ? BOX.padding : textScale * LABEL_WIDTH)) / (podWidth + POD_MARGIN),
   );
@@ -118,7 +118,7 @@ function WaitingPods({
             draggable={pod.node === ""}
             onDragStart={({ dataTransfer }) => dataTransfer.setData(POD_DRAG_TYPE, pod.uid)}
           >
-            <Pod pod={pod} level="tile" room={room} style={{ fontSize }} />
+            <Pod pod={pod} level="tile" size={size} style={{ fontSize }} />
           </div>
           {requests[at] && (at === shown - 1 || requests[at] !== requests[at + 1]) && (
             <span className="requests" title={text.placement.requests(requests[at])}>

@@ -9,7 +9,7 @@ import { onSlowPaint, paintText } from "../../../core/scene/ticker";
 export const nextBackoff = ({ timers }: PodView, truth: boolean): TimerView | undefined =>
   truth ? timers.filter(({ container }) => container).toSorted((a, b) => a.end - b.end)[0] : undefined;
 
-/** What a back-off counts down to. */
+/** Names the end of a back-off, before its countdown. */
 export const retryText = ({ name }: TimerView): string =>
   name === "image pull back-off" ? text.pod.pullIn : text.pod.restartIn;
 

@@ -3,21 +3,17 @@ import type { CSSProperties } from "react";
 import type { PodView } from "../../../../../scene/model/pods";
 import { text } from "../../../../i18n/text";
 import { nextBackoff, retryText } from "./backoff";
+import type { Size } from "./geometry";
 import { namespacePrefix } from "./pod-namespaces";
 import { isFilled, lookOf, podWordings } from "./pod-state";
 import { widthOf } from "./text";
-
-export interface Room {
-  readonly w: number;
-  readonly h: number;
-}
 
 /** A letter of a name, a row, the tile's border and padding across and down, and the gap between two parts. */
 export const TILE = { letter: 0.54, row: 1.05, across: 0.4, down: 0.2, gap: 0.25 };
 /** The size of the tag in a tall tile. */
 const LARGE = 1.4;
 const [ICON, COUNTDOWN] = [0.85, 2.2];
-/** What is only nice to have leaves this much of its row free. */
+/** An optional part leaves this much of its row free. */
 const SLACK = 0.4;
 /** A name is cut to no fewer letters than this, and a tag to no fewer than that. */
 const MIN_LETTERS = { name: 5, tag: 6 };
@@ -36,7 +32,7 @@ const ARRANGEMENTS: readonly (readonly (readonly Kind[])[])[] = [
 /** The random suffix that the API server appends to a generated name. */
 const HASH = /-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
 
-/** Truncates the random suffix first, unless it is to be kept. Keeps a trailing ordinal, which distinguishes replicas. */
+/** Truncates the random suffix first, unless it is to be kept. A trailing ordinal always stays. */
 export function truncatePodName(name: string, letters: number, keepsSuffix = false): string {
   if (name.length <= letters) return name;
   const suffix = keepsSuffix ? HASH.exec(name)?.[0].slice(1) : undefined;
@@ -58,7 +54,7 @@ export const wordWidth = (words: string): number =>
 /** A word for a state is drawn this much narrower at most, before a shorter one replaces it. */
 const MIN_CONDENSED = 0.85;
 
-export function condensing(word: string, { w }: Room): CSSProperties | undefined {
+export function condensing(word: string, { w }: Size): CSSProperties | undefined {
   const [whole, width] = [wordWidth(word), w - TILE.across];
   return whole > width
     ? { scale: `${width / whole} 1`, marginInline: `${(width - whole) / 2}em` }
@@ -159,7 +155,7 @@ function fitRow(pod: PodView, parts: readonly Candidate[], width: number, option
   });
 }
 
-export function tileOf(pod: PodView, { w, h }: Room, options: TileOptions): Tile {
+export function tileOf(pod: PodView, { w, h }: Size, options: TileOptions): Tile {
   const [width, height] = [w - TILE.across, h - TILE.down + 0.01];
   const lines = Math.max(1, Math.floor(height / TILE.row));
   const candidates = candidatesOf(pod, width, lines, options);

@@ -12,6 +12,7 @@ import { useLetterBesideName, useWorkloadLetter } from "../workload-letters";
 import { Countdown, nextBackoff, retryText } from "./backoff";
 import { Value } from "./card";
 import { podChange, useSceneBefore } from "./changes";
+import type { Size } from "./geometry";
 import { useShowsNamespaces } from "./pod-namespaces";
 import {
   isAbnormal,
@@ -22,7 +23,7 @@ import {
   podTitle,
   podWordings,
 } from "./pod-state";
-import { condensing, tileOf, wordWidth, type Room, type TilePart } from "./pod-tile";
+import { condensing, tileOf, wordWidth, type TilePart } from "./pod-tile";
 import { Name } from "./text";
 
 /** The version of an image. That of the workload's spec is filled, and the others are outlined and square. */
@@ -42,10 +43,10 @@ export function Version({
 
 /**
  * A pod's density.
- * - `tile`: the image's tag, the name, and the state unless it is ready, as far as they fit its `room`, which it needs
+ * - `tile`: the image's tag, the name, and the state unless it is ready, as far as they fit its `size`, which it needs
  * - `card`: the name, and a line for the state
  * - `name`: an icon and the name
- * - `square`: an icon or the workload's letter, and the tag if it fits its `room`
+ * - `square`: an icon or the workload's letter, and the tag if it fits its `size`
  * - `dot`: an icon only if something is wrong
  */
 export type PodLevel = "tile" | "card" | "name" | "square" | "dot";
@@ -54,7 +55,7 @@ interface PodProps extends ComponentProps<"button"> {
   readonly pod: PodView;
   readonly level: PodLevel;
   /** Its size in em, if the picture knows it. */
-  readonly room?: Room | undefined;
+  readonly size?: Size | undefined;
   /** The pod is from the step before, and no longer exists. */
   readonly isGone?: boolean;
   /** It is not marked as new or changed. */
@@ -98,18 +99,18 @@ const Unshown = ({ facts }: { readonly facts: readonly (string | false | undefin
   return label && <i className="sr-only" role="img" aria-label={label} />;
 };
 
-type FaceProps = Pick<PodProps, "pod" | "level" | "room" | "isGone" | "badge" | "detail"> & {
+type FaceProps = Pick<PodProps, "pod" | "level" | "size" | "isGone" | "badge" | "detail"> & {
   readonly truth: boolean;
   readonly sign: string;
   readonly isChanged: boolean;
   readonly isStateMarked: boolean;
 };
 
-function TileFace({ pod, level, room, truth, sign }: FaceProps & { readonly room: Room }): ReactNode {
+function TileFace({ pod, level, size, truth, sign }: FaceProps & { readonly size: Size }): ReactNode {
   const [letter, showsNamespace] = [useWorkloadLetter(pod.workload), useShowsNamespaces()];
   const keepsSuffix = letter === "" && !isInSystemNamespace(pod);
   const isSquare = level === "square";
-  const { rows, isTagLarge } = tileOf(pod, room, { truth, sign, isSquare, keepsSuffix, showsNamespace });
+  const { rows, isTagLarge } = tileOf(pod, size, { truth, sign, isSquare, keepsSuffix, showsNamespace });
   const shown = new Map(rows.flat());
   const draw = ([kind, words]: TilePart): ReactNode => {
     if (kind === "icon") return isFilled(pod, truth) ? <Box /> : <PodStateIcon look={lookOf(pod, truth)} />;
@@ -119,7 +120,7 @@ function TileFace({ pod, level, room, truth, sign }: FaceProps & { readonly room
     return (
       <span
         className={kind === "name" ? "podname" : `pod-${kind}`}
-        style={kind === "word" ? condensing(words, room) : undefined}
+        style={kind === "word" ? condensing(words, size) : undefined}
         data-large={(kind === "tag" && isTagLarge) || undefined}
       >
         {words}
@@ -148,13 +149,13 @@ function TileFace({ pod, level, room, truth, sign }: FaceProps & { readonly room
 }
 
 function Face(props: FaceProps): ReactNode {
-  const { pod, level, room, isGone, badge, detail, truth, sign, isChanged, isStateMarked } = props;
+  const { pod, level, size, isGone, badge, detail, truth, sign, isChanged, isStateMarked } = props;
   const look = lookOf(pod, truth);
   const { restarts, readyContainers: count, revision } = pod;
   const isReady = look === "ready" && !isGone;
   const icon = isGone ? <Cross /> : <PodStateIcon look={look} />;
   const letter = isReady && sign && <WorkloadSign sign={sign} />;
-  const width = (room?.w ?? Infinity) - CARD.padding;
+  const width = (size?.w ?? Infinity) - CARD.padding;
   const wordings = isGone ? [text.pod.deleted] : podWordings(pod, truth);
   const word = wordings.find((one) => wordWidth(one) <= width) ?? wordings.at(-1) ?? "";
   const state = isGone ? word : podStatusLabel(pod, truth);
@@ -168,7 +169,7 @@ function Face(props: FaceProps): ReactNode {
       </>
     );
   // The icon repeats the state, so it gives way to a long word.
-  const hasIcon = room ? wordWidth(word) + CARD.icon <= width : isGone || look !== "crash";
+  const hasIcon = size ? wordWidth(word) + CARD.icon <= width : isGone || look !== "crash";
   return (
     <>
       <span className="pod-head">
@@ -203,7 +204,7 @@ function Face(props: FaceProps): ReactNode {
 export const Pod = memo(function Pod({
   pod,
   level,
-  room,
+  size,
   isGone = false,
   isUnmarked,
   isApartFromNode,
@@ -240,10 +241,10 @@ export const Pod = memo(function Pod({
       tabIndex={level === "dot" && !isAbnormal(pod, truth) ? -1 : undefined}
       {...rest}
     >
-      {room && !isGone && (level === "tile" || level === "square") ? (
-        <TileFace {...face} level={level} room={room} />
+      {size && !isGone && (level === "tile" || level === "square") ? (
+        <TileFace {...face} level={level} size={size} />
       ) : (
-        <Face {...face} level={level === "tile" ? "card" : level} room={room} />
+        <Face {...face} level={level === "tile" ? "card" : level} size={size} />
       )}
       {children}
       {hasOwnDescription && !isGone && <Unshown facts={[podTitle(pod, truth)]} />}
