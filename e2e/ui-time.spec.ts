@@ -6,7 +6,7 @@ import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { SOAK } from "./fixtures/soak";
 import { faults } from "./fixtures/faults";
-import { onHost, open, runFor, SECOND } from "./fixtures/page";
+import { onHost, open, runFor, SECOND, settled } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 test.use({ withStandby: true });
@@ -195,4 +195,31 @@ test("compares two branches side by side, and shows their differences", SOAK, as
   await page.keyboard.press("Escape");
   await expect(here).toBeHidden();
   expect(await hash(page)).toBe(end);
+});
+
+test("after Undo, dragging the knob stays on the branch, and the other branch's line switches", async ({
+  page,
+}) => {
+  await open(page);
+  await runFor(page, 20);
+  await onHost(page, "worker-2", /Power off/);
+  await runFor(page, 40);
+  await page.locator("[data-control=undo]").click();
+  const line = page.locator(".track button");
+  await line.waitFor();
+  const current = (): Promise<number> =>
+    page.evaluate(async () => (await window.kubarium.branches()).current);
+  const before = await current();
+  const knob = await pointOf(page, await now(page));
+  for (const offset of [-4, 0, 4]) {
+    await page.mouse.move(knob.x + 2, knob.y + offset);
+    await page.mouse.down();
+    await page.mouse.move(knob.x + 40, knob.y + offset, { steps: 2 });
+    await page.mouse.up();
+    await settled(page);
+    expect(await current()).toBe(before);
+  }
+  const box = (await line.boundingBox())!;
+  await page.mouse.click(box.x + box.width / 2, box.y + box.height - 1);
+  await expect.poll(current).not.toBe(before);
 });

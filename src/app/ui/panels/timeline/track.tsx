@@ -97,8 +97,11 @@ function Branch({
       tabIndex={-1}
       aria-hidden
       className={clsx(
-        "absolute rounded-bl-[7px] border-b-[2.5px] border-l-[2.5px] border-gold",
+        "absolute rounded-bl-md border-b-[2.5px] border-l-[2.5px] border-gold",
         "after:absolute after:-right-[3px] after:-bottom-[5px] after:size-[7px] after:rounded-full after:bg-gold",
+        // Only its lower edge takes clicks, because the knob and the rail lie above that.
+        "pointer-events-none before:absolute before:-inset-x-[3px] before:top-full before:h-[7px]",
+        !comparing && "before:pointer-events-auto",
       )}
       title={text.branches.switchTo(name)}
       style={{
@@ -106,7 +109,6 @@ function Branch({
         width: `${to - from}%`,
         top: RAIL,
         height: FIRST_LANE + lane * LANE_HEIGHT,
-        pointerEvents: comparing ? "none" : "auto",
       }}
       onPointerDown={(event) => event.stopPropagation()}
       onClick={() => attempt(text.branches.switchTo(name), switchToBranch(branch.id))}
