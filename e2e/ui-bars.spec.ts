@@ -4,8 +4,9 @@
 // Sweeps: app/ui/pages/menus
 import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
+import { unreachableControls } from "./fixtures/hit-test";
 import { chooseFromMenu, menuItem } from "./fixtures/menu";
-import { idle, loadPage, open, runFor } from "./fixtures/page";
+import { idle, loadPage, open, runFor, settled } from "./fixtures/page";
 import { SOAK, soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { workloadsButton } from "./fixtures/workloads";
@@ -24,23 +25,25 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
   test(
-    `the first screen has at most 25 controls, with words, and the bars fit every screen: ${lang}`,
+    `the first screen has at most 25 controls, each with a label or a tooltip, and the bars fit every screen: ${lang}`,
     soakUnless(lang === "de"),
     async ({ page }) => {
       await loadPage(page, `/?lang=${lang}`);
-      await expect(page.locator(":is(.opening, .welcome) button:visible")).toHaveCount(3);
+      await expect(page.locator(".course-offer")).toBeVisible();
       await expect(page.locator(".health-fact")).toHaveText([healthy]);
       const controls = page.locator(CONTROLS);
       expect(await controls.count()).toBeLessThanOrEqual(25);
-      await expect(page.locator('[data-milestone][tabindex="-1"]')).toHaveCount(5);
-      const wordless = controls.and(page.locator("[data-play], .scaler button, [role=slider]"));
-      await expect(wordless).toHaveCount(4);
+      await expect(page.locator("[data-milestone]:visible")).toHaveCount(0);
+      const icons = page.locator(".top-bar .icon[aria-label][title]");
+      await expect(icons).toHaveCount(3);
+      const wordless = controls.and(page.locator("[data-play], .scaler button, [role=slider]").or(icons));
+      await expect(wordless).toHaveCount(7);
       const labels = await controls.allInnerTexts();
       expect(labels.filter((label) => !/\p{L}{3}/u.test(label))).toEqual(await wordless.allInnerTexts());
 
-      await page.locator(".invitation").first().click();
+      await page.locator("[data-power=worker-2]").click();
       await page.locator(".transport .undo").waitFor();
-      for (const width of [1024, 870, 820, 640, 390, 360]) {
+      for (const width of [1200, 1000, 870, 820, 640, 390, 360, 320]) {
         await page.setViewportSize({ width, height: 900 });
         for (const bar of await page.locator(".top-bar, .transport").all())
           await expect.poll(() => bar.evaluate((element) => element.scrollWidth)).toBe(width);
@@ -50,9 +53,69 @@ for (const [lang, healthy] of Object.entries({ en: "Healthy", de: "Gesund" })) {
   );
 }
 
+/** Counts the visible runs of text that have a letter or a digit. Runs in the page. */
+function countWords(roots: readonly Element[]): number {
+  let count = 0;
+  for (const root of roots) {
+    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) {
+      const { parentElement, textContent } = walker.currentNode;
+      const isShown = parentElement?.checkVisibility({ visibilityProperty: true, opacityProperty: true });
+      if (isShown && !parentElement?.closest(".sr-only, .skip"))
+        count += (textContent ?? "").split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
+    }
+  }
+  return count;
+}
+
+test("the first screen has at most 116 words, and 22 in its bars", async ({ page }) => {
+  await loadPage(page);
+  await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(3);
+  await expect(page.locator(".course-offer")).toBeVisible();
+  expect(await page.locator(".view-bar").evaluateAll(countWords)).toBe(5);
+  expect(await page.locator(".top-bar, .transport").evaluateAll(countWords)).toBeLessThanOrEqual(22);
+  expect(await page.locator("body").evaluateAll(countWords)).toBeLessThanOrEqual(116);
+});
+
+test("each view shows the status once, and a narrow top bar has a menu of views", async ({ page }) => {
+  await open(page);
+  for (const key of ["d", "o", "r", "e", "v", "m"]) {
+    await page.keyboard.press(key);
+    await settled(page);
+    await expect(page.locator(".health"), key).toBeInViewport({ ratio: 1 });
+    expect(await unreachableControls(page), key).toEqual([]);
+  }
+  await page.setViewportSize({ width: 820, height: 1180 });
+  await page.locator(".top-bar [data-menu=views]").click();
+  await page.getByRole("menuitemradio", { name: "Loops" }).click();
+  await expect(page.locator("[data-view=loops]")).toBeVisible();
+  await page.setViewportSize({ width: 844, height: 390 });
+  await expect(page.locator(".top-bar .view-bar")).toBeVisible();
+  expect((await heightOf(page, ".top-bar")) + (await heightOf(page, ".transport"))).toBeLessThanOrEqual(72);
+});
+
+for (const [name, keys] of Object.entries({ alone: [], "with the dock": ["s"], "with a panel": ["l"] }))
+  test(
+    `a note and a toast move no machine: the map ${name}`,
+    soakUnless(keys.length === 0),
+    async ({ page }) => {
+      await open(page);
+      for (const key of keys) await page.keyboard.press(key);
+      await runFor(page, 10);
+      const before = await places(page);
+      await page.evaluate(() => window.kubarium.goTo(window.kubarium.scene().time - 5e6));
+      await expect(page.locator("[data-past]")).toBeVisible();
+      await page.evaluate(() => (location.hash = "s=1.invalid"));
+      await expect(page.locator("[data-toast]")).toBeVisible();
+      await settled(page);
+      expect(await places(page)).toEqual(before);
+      expect(await unreachableControls(page)).toEqual([]);
+    },
+  );
+
 test("a failure shows its details, a named Undo, and still offers the course", async ({ page }) => {
   await open(page);
-  await page.getByRole("button", { name: /^Power off worker-/ }).click();
+  await page.locator("[data-power=worker-2]").click();
   await runFor(page, 5);
   await expect(page.locator(".health")).toContainText(/worker-\d is down, but reported Ready/);
   await expect(page.locator("[data-milestone][aria-current]")).toHaveAttribute("data-milestone", "running");
@@ -60,7 +123,7 @@ test("a failure shows its details, a named Undo, and still offers the course", a
   await page.getByText(/^Undo: power off worker-\d$/).click();
   await expect(page.locator(".health")).toHaveText("Healthy");
   await expect(page.locator("[data-milestone][aria-current]")).toHaveCount(0);
-  await page.getByRole("button", { name: "Add a replica" }).click();
+  await page.getByRole("button", { name: "Scale web up" }).click();
   await expect(page.getByText("Undo: scale web to 4")).toBeVisible();
 });
 

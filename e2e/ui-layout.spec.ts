@@ -288,7 +288,7 @@ test("Loops shows a readable status and each master on an upright tablet", async
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
   await runFor(page, 5);
   await expect(page.locator(".loops-masters [data-host=master-3]")).toBeInViewport({ ratio: 1 });
-  await expect(page.locator(".loops-top [data-menu=problems]")).toHaveCSS("font-size", "16px");
+  await expect(page.locator(".state-line [data-menu=problems]")).toHaveCSS("font-size", "14px");
   await expectClean(page, "a worker is off");
 });
 
@@ -300,11 +300,11 @@ test("the check reports a covered, a clipped and a truncated control, and covere
   for (const [css, problem] of [
     [
       "[data-legend] { position: fixed; inset: auto 0 0; height: 200px }",
-      /"Add a replica" overlaps .* "Legend/,
+      /"Start the course" overlaps .* "Legend/,
     ],
     ["[data-legend] { overflow: hidden !important }", /is clipped/],
     ["[data-legend] { overflow: visible !important }", /is clipped/],
-    [".view-bar { translate: 600px }", /"Sequence" is clipped/],
+    [".view-bar { translate: 900px }", /"Sequence" is clipped/],
     [".view-bar .btn { width: 20px !important }", /"Machines" is narrower than its label/],
     ['.wire[data-to="worker-2"] { translate: -100px 30px }', /a wire covers the text of .* "worker-2"/],
     [".machines .lb { translate: 0 -160px; scale: 1 3 }", /lb .* covers the text of/],

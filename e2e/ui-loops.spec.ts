@@ -81,7 +81,7 @@ test("a paused Deployment is held, and a presentation keeps the status", async (
   await expect(loop(page, "deployment")).toContainText("paused");
   await expect(page.locator('[data-record^="EndpointSlice/"]')).toContainText("3 ready pods");
   await page.keyboard.press("p");
-  await expect(page.locator(".loops-top .health")).toBeVisible();
+  await expect(page.locator(".state-line .health")).toBeVisible();
 });
 
 test("the diagram fits 700×400 and a phone, without scrolling or small text", async ({ page }) => {

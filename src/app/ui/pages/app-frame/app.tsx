@@ -30,6 +30,7 @@ import { PastNote } from "../../panels/timeline/past-note";
 import { TransportBar } from "../../panels/timeline/transport-bar";
 import { installAddressSync, installBackNavigation } from "./browser-history";
 import { ConnectMark } from "../menus/connect-mark";
+import { useCoveringBrowser } from "./covering-browser";
 import { CrashScreen } from "./crash-screen";
 import { area, overlay, part } from "../../core/lazy-parts/lazy-parts";
 import { preloadStage, SMALL, type ViewProps } from "../../views/current-view/machines-view";
@@ -291,14 +292,14 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const hasSidePanel = taught || hasLab || writing || editsDeck || editsFiles;
   // In narrow windows the browser panel covers the stage, and the terminal stays visible.
   const isTight = useMedia(`(width < ${hasSidePanel ? 1500 : 900}px)`);
+  const isBrowserInView = useCoveringBrowser(isTight, small);
   const isDockFull = useIsDockFull();
   const hasToastsBelow = useMedia(NARROW) || isDockFull;
   const hasCard = !small && hasStage && (!touring || isSlide) && WITH_SELECTION_CARD.has(view);
   const hasDock = useIsOpen("dock");
   const hasPresenterMenu = present && !small && !embedded && top === undefined;
   const hasTopBar = !present && !embedded;
-  const isCovered = isDockFull || (browsing && isTight);
-  const showsDiagram = hasStage && isDiagram(view) && !touring && !isCovered;
+  const showsDiagram = hasStage && isDiagram(view) && !touring && !isDockFull && !isBrowserInView;
   const hasShareMenu = hasPresenterMenu || (hasTopBar && top === undefined);
   const isUpright = useMedia(UPRIGHT_PHONE);
   const hasTabRow = small && (isUpright || !hasTopBar || top !== undefined);
@@ -350,7 +351,8 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
           <main
             // The view keeps its size beneath a full dock, and needs no new layout on return.
             className="stage-grid flex-1 in-data-dock-full:absolute in-data-dock-full:inset-0"
-            data-browsing={(browsing && isTight) || undefined}
+            data-browsing={isBrowserInView || undefined}
+            data-tight={isTight || undefined}
             data-shows-map={(hasStage && view === "machines") || undefined}
             data-panels={(hasPanels && isPanelOpen) || undefined}
           >

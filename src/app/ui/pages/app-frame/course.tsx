@@ -51,7 +51,7 @@ export function Course({ page }: LayerOf<"course">): ReactNode {
       <Dialog.Portal>
         <Dialog.Content
           className={clsx(
-            "fixed inset-0 z-50 bg-bg text-[15px] outline-none",
+            "fixed inset-0 z-dialog bg-bg text-md outline-none",
             isPresenting && "lg:has-data-review:[zoom:1.3]",
           )}
           aria-describedby={undefined}

@@ -9,16 +9,16 @@ export function CrashScreen(): ReactNode {
   const fatal = useCluster((state) => state.fatal);
   if (!fatal) return null;
   return (
-    <div className="absolute inset-0 z-40 grid place-items-center bg-bg/80 p-6" role="alert">
+    <div className="absolute inset-0 z-bar grid place-items-center bg-bg/80 p-6" role="alert">
       <FloatingCard className="grid max-w-[560px] gap-3 p-6">
-        <h2 className="text-[20px] font-[560]">{text.crash.title}</h2>
+        <h2 className="text-xl font-semibold">{text.crash.title}</h2>
         <p className="text-mut">{text.crash.text}</p>
         <RecoveryButtons words={text.crash} />
         <details>
           <summary className="min-h-6 cursor-pointer text-mut">{text.crash.details}</summary>
           <pre
             translate="no"
-            className="mono max-h-[240px] overflow-auto pt-2 text-[12px]/[1.45] whitespace-pre-wrap wrap-anywhere"
+            className="mono max-h-[240px] overflow-auto pt-2 text-xs/[1.45] whitespace-pre-wrap wrap-anywhere"
             tabIndex={0}
           >
             {fatal.error}

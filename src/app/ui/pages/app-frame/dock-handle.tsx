@@ -59,7 +59,7 @@ export function DockHandle({ dock }: { readonly dock: RefObject<HTMLElement | nu
     <div
       role="separator"
       className={clsx(
-        "absolute inset-x-0 -top-[7px] z-4 h-[13px] cursor-ns-resize touch-none",
+        "absolute inset-x-0 -top-[7px] z-label h-[13px] cursor-ns-resize touch-none",
         "after:absolute after:inset-x-0 after:top-1 after:mx-auto after:h-1 after:w-11 after:rounded-xs",
         "after:bg-line2 hover:after:bg-gold focus-visible:after:bg-gold",
       )}

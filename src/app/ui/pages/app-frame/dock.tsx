@@ -180,7 +180,6 @@ export function Dock({ captioned, notes }: DockProps): ReactNode {
   const isAlone = useIsOpen("terminal");
   const dock = useDockTab();
   const around = useRef<HTMLElement>(null);
-  const editing = useUi((state) => state.editing);
   const style = useHeight();
   const isFull = useIsDockFull();
   // The caption would name the cause that a lab's student is to find in the terminal.
@@ -213,13 +212,7 @@ export function Dock({ captioned, notes }: DockProps): ReactNode {
           <span className="ml-auto" />
           {notes}
           {dock === "kubectl" && (
-            <Button
-              tone="plain"
-              icon
-              label={text.terminal.browse}
-              disabled={editing}
-              onClick={() => browse()}
-            >
+            <Button tone="plain" icon label={text.terminal.browse} onClick={() => browse()}>
               <Globe size={14} />
             </Button>
           )}

@@ -33,7 +33,7 @@ export function OwnResultDialog({ picked, course }: OwnResult): ReactNode {
     <ModalDialog
       title={words.dialog}
       onClose={() => (course ? openLayer(course) : closeLayer("homework"))}
-      className="top-[6%] flex max-h-[88%] w-[640px] flex-col gap-3 p-6 text-[15px] *:flex-none phone:p-4"
+      className="top-[6%] flex max-h-[88%] w-[640px] flex-col gap-3 p-6 text-md *:flex-none phone:p-4"
     >
       {content === undefined ? (
         <p role="status">{learningMessages().homework.reading}</p>

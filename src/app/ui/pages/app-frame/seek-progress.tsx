@@ -37,7 +37,7 @@ function ProgressCard({ progress }: { readonly progress: number | null }): React
         </p>
         <progress className="w-full" value={progress ?? undefined} aria-label={label} />
         {canCancel && (
-          <Button className="text-base" aria-keyshortcuts="Escape" onClick={cancelSeek}>
+          <Button className="text-lg/normal" aria-keyshortcuts="Escape" onClick={cancelSeek}>
             {cancel}
           </Button>
         )}

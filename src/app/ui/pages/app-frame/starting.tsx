@@ -35,7 +35,7 @@ export function Starting(): ReactNode {
   if (status === "running" && !isReplaced) return <QueuedActionNote />;
   return (
     <div
-      className="absolute inset-0 z-10 flex flex-col justify-center gap-3 overflow-hidden bg-bg"
+      className="absolute inset-0 z-float flex flex-col justify-center gap-3 overflow-hidden bg-bg"
       data-starting
     >
       <UpcomingMachines />

@@ -52,7 +52,7 @@ function Note({ toast }: { readonly toast: Toast }): ReactNode {
   return (
     <FloatingCard
       className={clsx(
-        "shadow-none! p-[6px_4px_8px_10px] wrap-anywhere in-data-present:text-[16px]/[1.25]",
+        "shadow-none! p-[6px_4px_8px_10px] wrap-anywhere in-data-present:text-lg/[1.25]",
         "border-l-3 border-l-pull data-[tone=bad]:border-l-(--crash)",
       )}
       data-tone={tone}
@@ -60,7 +60,7 @@ function Note({ toast }: { readonly toast: Toast }): ReactNode {
     >
       <CloseButton small className="float-right" label={text.toast.dismiss} onClick={() => dismiss(id)} />
       <b className="block pt-0.5 font-semibold">{breakable(title)}</b>
-      {words && <p className="mt-0.5 pr-1 text-[0.96em] text-mut">{breakable(words)}</p>}
+      {words && <p className="mt-0.5 pr-1 text-[1em] text-mut">{breakable(words)}</p>}
       {button && (
         <Button
           className="mt-1.5"

@@ -15,11 +15,11 @@ export function UnresponsiveNote(): ReactNode {
   if (!silent) return null;
   return (
     <FloatingCard
-      className="z-40 m-2 grid w-[560px] max-w-[94%] gap-3 justify-self-center p-5 [grid-area:notes]"
+      className="z-bar m-2 grid w-[560px] max-w-[94%] gap-3 justify-self-center p-5 [grid-area:notes]"
       role="alert"
       data-silence
     >
-      <h2 className="text-[20px] font-[560]">{text.silence.title}</h2>
+      <h2 className="text-xl font-semibold">{text.silence.title}</h2>
       <p className="text-mut">{text.silence.text}</p>
       <ControllerRecovery />
       <RecoveryButtons words={text.silence} />

@@ -72,7 +72,7 @@ function onKey(event: KeyboardEvent): void {
 
 const EDITORS = ".cm-editor, textarea:not(.xterm *)";
 /** These stay visible on a slide while they have the focus. */
-const SLIDE_CONTROLS = "[data-slide] :is(.transport, .view-bar, [data-slide-controls])";
+const SLIDE_CONTROLS = "[data-slide] :is(.transport, [data-slide-controls])";
 
 /** True if PageDown or PageUp steps, rather than acting on the focused element. */
 function stepsFrom(target: Element | null): boolean {

@@ -43,9 +43,9 @@ const command = (id: string, label: string, Icon: LucideIcon): ReactNode => (
   </Button>
 );
 
-const BAR = "top-bar relative z-30 h-[calc(3em+2px)] border-b border-line low:h-9";
+const BAR = "top-bar relative z-bar h-[calc(3em+2px)] border-b border-line low:h-9";
 /** Both sides take the same width if they can, which centers the tabs. */
-const SIDE = "flex flex-1 items-center gap-[inherit] max-[400px]:*:px-[1.2vw]!";
+const SIDE = "flex flex-1 items-center gap-[inherit] max-[400px]:*:px-[1vw]! max-[345px]:text-xs";
 
 interface TopBarProps {
   readonly forcedList: boolean;
@@ -74,7 +74,7 @@ export function TopBar({ forcedList, small, middle }: TopBarProps): ReactNode {
   return (
     <Bar className={BAR}>
       <div className={SIDE}>
-        <h1 className="mr-[0.5em] max-[640px]:mr-1 flex items-center gap-2 text-[1.1em] font-semibold max-[440px]:sr-only">
+        <h1 className="mr-[0.5em] max-[640px]:mr-1 flex items-center gap-2 text-larger font-semibold max-[440px]:sr-only">
           <Logo />
           <span className={isTwin ? "max-[1500px]:sr-only" : "max-[1200px]:sr-only"}>{text.appName}</span>
         </h1>

@@ -18,7 +18,7 @@ function Diff({ diff }: { readonly diff: string }): ReactNode {
   // One element for each run of similar lines, since a new file may have thousands.
   const runs = diff.match(/^(.).*\n?(?:\1.*\n?)*/gm) ?? [];
   return (
-    <pre translate="no" className="mono text-[0.92em] whitespace-pre-wrap wrap-anywhere">
+    <pre translate="no" className="mono text-smaller whitespace-pre-wrap wrap-anywhere">
       {runs.map((run, index) => (
         <span key={index} className={COLOURS[run.charAt(0)]}>
           {run}
@@ -63,7 +63,7 @@ export function Changes(props: Props): ReactNode {
     >
       {!changes && <Loading />}
       {changes?.errors && (
-        <pre translate="no" className="mono text-[0.92em] whitespace-pre-wrap text-bad wrap-anywhere">
+        <pre translate="no" className="mono text-smaller whitespace-pre-wrap text-bad wrap-anywhere">
           {changes.errors}
         </pre>
       )}

@@ -29,15 +29,15 @@ import "./files-panel.css";
 
 const PANEL = clsx(
   "files-panel relative flex w-[clamp(400px,36vw,900px)] flex-none flex-col border-r border-line2 bg-bg2",
-  "text-[max(14px,min(1.1vw,2vh))] leading-[1.35]",
-  "in-data-present:w-[42vw] in-data-present:text-[max(18px,min(1.42vw,2.55vh))]",
+  "text-panel leading-[1.35]",
+  "in-data-present:w-[42vw] present:text-projected in-data-slide:text-(length:--size-slide-sm)",
   "[&_.btn]:h-[2em] [&_.btn]:min-w-[2em] [&_.btn]:flex-none [&_.btn:not(.primary)]:text-ink",
 );
 
 /** The tabs stand beside the editor, and the view is covered. */
 const WHOLE_SLIDE = clsx(
-  "absolute! inset-0 z-5 grid! w-auto! grid-cols-[fit-content(30%)_minmax(0,1fr)]",
-  "grid-rows-[minmax(0,1fr)_fit-content(36%)_auto] overflow-hidden rounded-[1em] border",
+  "absolute! inset-0 z-note grid! w-auto! grid-cols-[fit-content(30%)_minmax(0,1fr)]",
+  "grid-rows-[minmax(0,1fr)_fit-content(36%)_auto] overflow-hidden rounded-em-lg border",
   "[&~div_#stage]:invisible",
 );
 

@@ -67,7 +67,7 @@ export function Footer({ folder, input }: Props): ReactNode {
         translate="no"
         title={line}
         className={clsx(
-          "mono flex-[1_1_8em] text-[0.86em] text-mut wrap-anywhere max-sm:-order-1 max-sm:basis-full",
+          "mono flex-[1_1_8em] text-smaller text-mut wrap-anywhere max-sm:-order-1 max-sm:basis-full",
           "min-[1000px]:in-data-slide:basis-0 min-[1000px]:in-data-slide:truncate",
         )}
       >

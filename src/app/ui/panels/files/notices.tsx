@@ -115,7 +115,7 @@ function Output({ code, output, listsError, input }: ApplyResult & OutputProps):
   const warnings = lines.filter(isWarning);
   return (
     <details
-      className="text-[0.86em]"
+      className="text-smaller"
       open={(code !== 0 && !listsError) || lines.length <= MAX_UNFOLDED_LINES}
     >
       <summary className="cursor-pointer px-[0.93em] py-1 text-mut -outline-offset-2">

@@ -67,7 +67,7 @@ function Summary({ entity, found }: SummaryProps): ReactNode {
     <>
       <About entity={entity} found={found} />
       {statements.length > 0 && (
-        <ul className="mb-3.5 grid gap-1.5 text-[14px]/[1.4] wrap-anywhere">
+        <ul className="mb-3.5 grid gap-1.5 text-md/[1.4] wrap-anywhere">
           {statements.map(reasonText).map((line) => (
             <li key={line} className="first:font-semibold">
               <GlossaryText>{line}</GlossaryText>
@@ -94,13 +94,13 @@ function Events({ found, opened }: { readonly found: Inspection; readonly opened
     <ol className="m-0 grid list-none gap-2.5 p-0" lang="en">
       {found.events.map(({ at, type, reason, message, count, source }, number) => (
         <li key={`${at} ${reason} ${number}`}>
-          <span translate="no" className="mono mr-2 text-[11px] text-dim">
+          <span translate="no" className="mono mr-2 text-xs text-dim">
             {clockText(at - opened)}
           </span>
           <b className={type === "Warning" ? "text-bad" : "font-semibold"}>{reason}</b>
           {count > 1 && <span className="text-mut"> ×{count}</span>}
           <div>{message}</div>
-          <div className="text-[11px] text-dim">{source}</div>
+          <div className="text-xs text-dim">{source}</div>
         </li>
       ))}
     </ol>
@@ -117,7 +117,7 @@ function Conditions({ found, opened }: { readonly found: Inspection; readonly op
           <span translate="no" className="mono text-gold">
             {status}
           </span>
-          <span translate="no" className="mono float-right text-[11px] text-dim">
+          <span translate="no" className="mono float-right text-xs text-dim">
             {clockText(since - opened)}
           </span>
           <div className="text-mut">
@@ -176,7 +176,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
   return (
     <aside ref={panel} className="inspector" aria-label={inspectorMessages().title} data-inspector>
       <div className="flex items-center gap-1 py-2 pl-4 pr-2">
-        <h2 translate="no" className="mono mr-auto min-w-0 break-words text-[13.5px] font-semibold">
+        <h2 translate="no" className="mono mr-auto min-w-0 break-words text-sm font-semibold">
           <InlineIcon name={entity.kind === "process" ? afterFirst(entity.id) : entity.kind} />
           {isSymbol ? <EntityTitle entity={entity} /> : found ? titleText(found) : entity.id}
         </h2>
@@ -204,7 +204,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
           {tabs.map((name) => (
             <Tab
               key={name}
-              className={isPod ? "grow px-0.5! text-[11px]!" : undefined}
+              className={isPod ? "grow px-0.5! text-xs!" : undefined}
               value={name}
               ref={name === "edit" && shown === name ? focusOnMount : undefined}
               // An arrow key only passes through the tab, and must not leave the run.
@@ -214,7 +214,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
             </Tab>
           ))}
         </TabList>
-        <TabPanel value={shown} className="relative min-h-0 flex-1 overflow-auto px-4 py-3 text-[12.5px]">
+        <TabPanel value={shown} className="relative min-h-0 flex-1 overflow-auto px-4 py-3 text-sm">
           {(shown === "edit" || shown === "yaml") && <TestRunNote entity={entity} />}
           {shown === "network" ? (
             <NetworkList host={entity.id} />

@@ -104,20 +104,20 @@ export function LogsTab({ found, request }: LogsTabProps): ReactNode {
           />
         </Field>
       </div>
-      <code className="mono text-[11.5px] wrap-anywhere text-mut select-all [font-variant-ligatures:none]">
+      <code className="mono text-xs wrap-anywhere text-mut select-all [font-variant-ligatures:none]">
         {logCommand(log)}
       </code>
       {hasLines ? (
         <Lines key={`${log.container} ${log.previous}`} log={log} />
       ) : (
-        <p role="status" className="text-[14px]/[1.4] wrap-anywhere">
+        <p role="status" className="text-md/[1.4] wrap-anywhere">
           {failure ? words.failures[failure] : words.empty}
           {failure === "not-started" && log.waiting && ` ${words.waiting(log.waiting)}`}
           {truth && log.causes?.map((cause) => ` ${reasonText(cause)}`)}
         </p>
       )}
       {hasLines && (log.isTail || isPast) && (
-        <p className="text-[11.5px] text-mut">
+        <p className="text-xs text-mut">
           {log.isTail && words.tail(log.lines.length)} {isPast && words.past}
         </p>
       )}

@@ -103,12 +103,12 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
             >
               <b
                 aria-hidden
-                className="z-1 row-span-3 size-5.5 rounded-full bg-gold text-center text-[12px]/5.5 font-bold text-bg"
+                className="z-raised row-span-3 size-5.5 rounded-full bg-gold text-center text-xs/5.5 font-bold text-bg"
               >
                 {number + 1}
               </b>
-              <b className="text-[13px] font-semibold text-pretty">{formatCaption(caption).sentence}</b>
-              <span className="text-[12px] text-mut">
+              <b className="text-sm font-semibold text-pretty">{formatCaption(caption).sentence}</b>
+              <span className="text-xs text-mut">
                 {actor && `${actor} · `}
                 {caption.at < opened ? (
                   whyMessages().built
@@ -119,7 +119,7 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
                 )}
               </span>
               {evidence && (
-                <small translate="no" className="mono text-[11px] text-dim">
+                <small translate="no" className="mono text-xs text-dim">
                   {evidence}
                 </small>
               )}
@@ -139,7 +139,7 @@ function Verdicts({ verdicts }: { readonly verdicts: readonly Verdict[] }): Reac
         {[...unfitNodesByReason(verdicts)].map(([reason, nodes]) => (
           <li key={reason}>
             {reason}:{" "}
-            <span translate="no" className="mono text-[11px] text-mut">
+            <span translate="no" className="mono text-xs text-mut">
               {nodes.join(", ")}
             </span>
           </li>
@@ -168,7 +168,7 @@ export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
   const [headline, quote] = headlineOf(first, (truth && why.really[0]) || why.reasons[0]);
   return (
     <div>
-      <p className="mb-1.5 text-[15.5px] font-semibold text-balance wrap-anywhere">
+      <p className="mb-1.5 text-lg font-semibold text-balance wrap-anywhere">
         <GlossaryText>{headline}</GlossaryText>
       </p>
       {[quote, ...more].filter(Boolean).map((line) => (

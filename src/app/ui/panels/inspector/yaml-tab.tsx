@@ -68,7 +68,7 @@ export function YamlTab({ entity, found }: EditorProps): ReactNode {
             {openInFilesAction.label(context)}
           </Button>
         )}
-        <p role="status" className="text-[11.5px] text-mut" data-result>
+        <p role="status" className="text-xs text-mut" data-result>
           {draft?.result?.text}
         </p>
       </div>

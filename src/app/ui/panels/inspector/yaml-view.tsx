@@ -106,8 +106,9 @@ export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): Reac
     <pre
       translate="no"
       className={clsx(
-        "mono text-[12px]/[1.45] font-[450] whitespace-pre-wrap wrap-anywhere",
-        "min-[900px]:in-data-slide:text-[length:calc(11*var(--u))]/[1.2]",
+        "mono text-xs/[1.45] font-normal whitespace-pre-wrap wrap-anywhere",
+        // The inspector is enlarged while presenting, which the zoom takes back.
+        "min-[900px]:in-data-slide:text-(length:--size-slide-sm)/[1.2] min-[900px]:in-data-slide:[zoom:0.61]",
       )}
       aria-label={label}
       data-yaml

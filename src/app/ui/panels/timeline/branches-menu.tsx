@@ -42,7 +42,7 @@ function Row(props: {
       <button
         type="button"
         className={clsx(
-          "flex min-h-8 min-w-0 flex-1 items-center justify-between gap-2.5 rounded-[7px] px-2 text-left",
+          "flex min-h-8 min-w-0 flex-1 items-center justify-between gap-2.5 rounded-md px-2 text-left",
           current ? "bg-card2 font-semibold opacity-100" : "hover:bg-card2",
         )}
         aria-current={current}
@@ -54,7 +54,7 @@ function Row(props: {
         }}
       >
         <span className="truncate">{name}</span>
-        <span translate="no" className="mono flex-none text-[11px] text-mut">
+        <span translate="no" className="mono flex-none text-xs text-mut">
           {current
             ? branchMessages().current
             : branchMessages().until(clockText(from), clockText(branch.to - opened))}
@@ -133,7 +133,7 @@ export function BranchesMenu(): ReactNode {
       <Popover.Portal>
         <FloatingCard
           as={Popover.Content}
-          className="z-50 max-w-[96vw] p-4"
+          className="z-dialog max-w-[96vw] p-4"
           side="top"
           align="end"
           sideOffset={10}
@@ -141,7 +141,7 @@ export function BranchesMenu(): ReactNode {
           aria-label={branchMessages().title}
         >
           <div className="w-[428px] max-w-full" style={{ zoom: present ? 1.4 : 1 }}>
-            <h2 className="mb-2 text-[13.5px] font-semibold">{branchMessages().title}</h2>
+            <h2 className="mb-2 text-sm font-semibold">{branchMessages().title}</h2>
             <div className="max-h-[40vh] overflow-y-auto">
               {list(listed)}
               {steps.length > 0 && (
@@ -153,7 +153,7 @@ export function BranchesMenu(): ReactNode {
                 </details>
               )}
             </div>
-            <p className="mt-3 text-[11.5px] leading-snug text-dim">{branchMessages().hint}</p>
+            <p className="mt-3 text-xs leading-snug text-dim">{branchMessages().hint}</p>
           </div>
         </FloatingCard>
       </Popover.Portal>

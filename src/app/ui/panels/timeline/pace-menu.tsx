@@ -40,7 +40,7 @@ export function PaceMenu(): ReactNode {
     <Button label={`${text.transport.pace}: ${nameOf(pace)}`} className="pace-button">
       <Gauge size={16} className="md:hidden" aria-hidden />
       <span className="max-md:hidden">{nameOf(pace)} </span>
-      <span translate="no" className="mono w-[6ch] text-right text-[0.85em] text-dim max-lg:hidden">
+      <span translate="no" className="mono w-[6ch] text-right text-smaller text-dim max-lg:hidden">
         {now}
       </span>
     </Button>

@@ -38,7 +38,7 @@ function Clock(): ReactNode {
         translate="no"
         className={clsx(
           "mono min-w-[7ch] text-right",
-          "max-sm:pointer-events-none max-sm:absolute max-sm:top-6.5 max-sm:right-0 max-sm:text-[12px]",
+          "max-sm:pointer-events-none max-sm:absolute max-sm:top-6.5 max-sm:right-0 max-sm:text-xs",
         )}
         data-clock
       />

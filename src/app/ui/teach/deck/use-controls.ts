@@ -3,7 +3,7 @@ import { onAction } from "../../core/session/on-action";
 import { usePresentation } from "./presentation-store";
 
 const SHOWN_MS = 3000;
-const CONTROLS = ":is(.transport, .view-bar, .offers, .slide-workload, [data-slide-controls]):hover";
+const CONTROLS = ":is(.transport, .offers, .slide-workload, [data-slide-controls]):hover";
 
 const isPointerOnControl = (): boolean =>
   matchMedia("(hover: hover)").matches && document.querySelector(CONTROLS) !== null;

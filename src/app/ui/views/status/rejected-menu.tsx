@@ -19,7 +19,7 @@ function Item({ object }: { readonly object: RejectedObject }): ReactNode {
         </b>{" "}
         <span className="block">{rejectedReason(object)}</span>{" "}
         {"message" in object && (
-          <span className="block text-[0.92em] text-mut" lang="en" translate="no">
+          <span className="block text-smaller text-mut" lang="en" translate="no">
             {object.message}
           </span>
         )}

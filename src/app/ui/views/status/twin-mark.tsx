@@ -49,18 +49,18 @@ function Mark({ twin }: { readonly twin: TwinView }): ReactNode {
         <FloatingCard
           as={Popover.Content}
           aria-label={messages.guessTitle}
-          className="z-50 grid max-h-[70vh] w-[420px] max-w-[94vw] gap-3 overflow-auto p-4"
+          className="z-dialog grid max-h-[70vh] w-[420px] max-w-[94vw] gap-3 overflow-auto p-4"
           sideOffset={6}
           collisionPadding={8}
         >
           {takenAt !== undefined && <b>{momentText(takenAt)}</b>}
           {isWhole && <p className="m-0">{messages.works}</p>}
           <TwinFaultList faults={faults.map(faultText)} />
-          {count > 0 && <h2 className="m-0 text-[15px]">{messages.guessTitle}</h2>}
+          {count > 0 && <h2 className="m-0 text-md">{messages.guessTitle}</h2>}
           {guesses.map(({ key, subjects }) => (
             <section key={key}>
               <p className="m-0">{messages.guesses[key]}</p>
-              <ul translate="no" className="mono m-0 list-none p-0 text-[12px] text-mut">
+              <ul translate="no" className="mono m-0 list-none p-0 text-xs text-mut">
                 {subjects.slice(0, MAX_LISTED).map((subject, at) => (
                   <li key={at}>{subject}</li>
                 ))}

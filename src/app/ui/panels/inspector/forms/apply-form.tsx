@@ -39,8 +39,8 @@ const unbroken = (line: string): ReactNode =>
         </span>
       ));
 
-export const ERROR = "text-[11.5px] whitespace-pre-line text-bad wrap-anywhere empty:hidden";
-const BLOCK = "mono overflow-auto px-2 text-[11.5px]/[16px]";
+export const ERROR = "text-xs whitespace-pre-line text-bad wrap-anywhere empty:hidden";
+const BLOCK = "mono overflow-auto px-2 text-xs/[16px]";
 const COLOURS: Readonly<Record<string, string | undefined>> = { "+": "text-good", "-": "text-bad" };
 
 function YamlDiff({ before, after }: Pick<ApplyFormProps, "before" | "after">): ReactNode {
@@ -164,7 +164,7 @@ export function ApplyForm({
             {words.discard}
           </Button>
         )}
-        <p role="status" className="min-w-0 text-[11.5px] text-mut wrap-anywhere" data-result>
+        <p role="status" className="min-w-0 text-xs text-mut wrap-anywhere" data-result>
           {isRunning ? words.waiting : result?.isOk ? result.text : result && words.notApplied}
         </p>
       </div>

@@ -45,7 +45,7 @@ function KindList(): ReactNode {
           onClick={() => openLayer({ name: "create", kind })}
         >
           <b className="block font-semibold">{kind}</b>
-          <span className="text-[11.5px] text-mut">{kinds[kind]}</span>
+          <span className="text-xs text-mut">{kinds[kind]}</span>
         </button>
       ))}
     </section>
@@ -200,13 +200,13 @@ export function CreatePanel({ kind, workload, opener }: LayerOf<"create">): Reac
         <h2
           ref={heading}
           tabIndex={-1}
-          className="mr-auto min-w-0 pl-2 text-[13.5px] font-semibold outline-none wrap-anywhere"
+          className="mr-auto min-w-0 pl-2 text-sm font-semibold outline-none wrap-anywhere"
         >
           {title}
         </h2>
         <CloseButton label={text.inspector.close} onClick={() => closeLayer("create")} />
       </div>
-      <div className="min-h-0 flex-1 overflow-auto px-4 py-3 text-[12.5px]">
+      <div className="min-h-0 flex-1 overflow-auto px-4 py-3 text-sm">
         <TestRunNote />
         {kind === undefined ? (
           <>

@@ -50,7 +50,7 @@ function RowsField(props: FormRowProps): ReactNode {
   return (
     <fieldset className="grid min-w-0 gap-1" data-field={field.id} aria-describedby={`${id}help ${id}error`}>
       <legend>{label}</legend>
-      <p id={`${id}help`} className="text-[11.5px] text-mut">
+      <p id={`${id}help`} className="text-xs text-mut">
         {value === undefined ? words.unsupported : <span className={HELP}>{help}</span>}
       </p>
       {value === undefined || field.control.type !== "rows" ? (

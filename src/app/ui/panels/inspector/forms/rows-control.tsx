@@ -90,7 +90,7 @@ export function RowsControl({ label, control, rows, onChange }: RowsControlProps
       )}
       {shown.length > 0 &&
         columns.map(({ id }) => (
-          <span key={id} aria-hidden className="truncate text-[11px] text-mut">
+          <span key={id} aria-hidden className="truncate text-xs text-mut">
             {words.columns[id]}
           </span>
         ))}

@@ -37,7 +37,7 @@ export function SampleApp(): ReactNode {
         onClick={({ detail }) => isRunning || detail > 1 || attempt(sample.name, addSample())}
       >
         <b className="block font-semibold">{sample.name}</b>
-        <span className="text-[11.5px] text-mut">{isRunning ? waiting : sample.help}</span>
+        <span className="text-xs text-mut">{isRunning ? waiting : sample.help}</span>
       </button>
       {result?.isOk === false && (
         <p role="alert" className={ERROR}>

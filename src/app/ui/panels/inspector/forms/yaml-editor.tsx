@@ -51,8 +51,8 @@ export function YamlEditor({ draftKey, draft, live, field }: YamlEditorProps): R
     >
       {!live && <DeletedNote />}
       <StorageNote editor={draftKey} />
-      <p className="text-[11.5px] text-mut">{formMessages().yamlKeys}</p>
-      <div ref={parent} className="min-w-0 text-[13px]" data-yaml-editor>
+      <p className="text-xs text-mut">{formMessages().yamlKeys}</p>
+      <div ref={parent} className="min-w-0 text-sm" data-yaml-editor>
         <CheckedEditor
           key={`${draftKey} ${field}`}
           name="object.yaml"
