@@ -1,7 +1,7 @@
 /** What has happened to a machine, and what Kubernetes says about its Node. */
-import { firstPart } from "../../../../../shared/text/path";
-import type { HostView, PodView } from "../../../../worker/protocol/protocol";
-import { listsOf, useCluster } from "../../../core/scene/cluster-store";
+import type { HostView } from "../../../../worker/protocol/protocol";
+import { isDrained } from "../../../core/actions/draining";
+import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { isManaged } from "../../../core/settings/map-details";
 import { useTruth } from "../use-scene";
 
@@ -28,17 +28,11 @@ export function useOutage(host: HostView): Outage | undefined {
   return useTruth() ? outageOf(host, isBuilding) : undefined;
 }
 
-type Cordon = "cordoned" | "drained";
-
-/** A cordoned node is drained once it has only pods that `kubectl drain` leaves: static ones and a DaemonSet's. */
-export function cordonOf({ node }: HostView, pods: readonly PodView[] = []): Cordon | undefined {
-  if (node?.schedulable !== false) return undefined;
-  const hasEvictable = pods.some(({ recorded, workload }) => recorded && firstPart(workload) !== "DaemonSet");
-  return hasEvictable ? "cordoned" : "drained";
-}
-
-export const useCordon = (host: HostView): Cordon | undefined =>
-  useCluster((state) => cordonOf(host, listsOf(state).podsOf[host.id]));
+export const useCordon = ({ id, node }: HostView): "cordoned" | "drained" | undefined =>
+  useCluster((state) => {
+    if (node?.schedulable !== false) return undefined;
+    return isDrained(sceneOf(state), id) ? "drained" : "cordoned";
+  });
 
 /** Why a machine has no Node: it has yet to register in a cluster that is being built, or a provider runs it. */
 export const useMissingNode = ({ kind, node }: HostView): "unregistered" | "managed" | undefined =>

@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { UNINITIALIZED } from "../../../../../shared/kubernetes/cloud-taint";
 import { text } from "../../../../i18n/text";
 import type { HostView } from "../../../../worker/protocol/protocol";
-import { hostActions } from "../../../core/actions/host-actions";
+import { cordonAction } from "../../../core/actions/host-actions";
 import { contextOf, perform } from "../../../core/actions/registry";
 import { Lock } from "../../../core/components/glyphs";
 import { lazyExtra } from "../../../core/components/lazy-extra";
@@ -40,8 +40,7 @@ export function StartupTaint({ host }: HostProps): ReactNode {
 /** Shows only on a cordoned node, and not on a slide. */
 export function UncordonButton({ host }: HostProps): ReactNode {
   const isOnSlide = useIsOnSlide();
-  const action = hostActions.find(({ id }) => id === "cordon");
-  if (isOnSlide || !action || host.node?.schedulable !== false) return null;
+  if (isOnSlide || host.node?.schedulable !== false) return null;
   return (
     <button
       type="button"
@@ -52,7 +51,7 @@ export function UncordonButton({ host }: HostProps): ReactNode {
       onMouseDown={(event) => event.preventDefault()}
       onClick={(event) => {
         event.stopPropagation();
-        if (event.detail < 2) perform(action, contextOf({ kind: "host", id: host.id }));
+        if (event.detail < 2) perform(cordonAction, contextOf({ kind: "host", id: host.id }));
       }}
     >
       {text.machine.uncordon}
