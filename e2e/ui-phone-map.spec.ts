@@ -33,6 +33,9 @@ test("a node says that it is cordoned, then drained, and offers Uncordon", async
     await runFor(page, 45);
     await expect(worker.locator(".node-state :is([data-cordon], .word)")).toHaveText([word]);
   }
+  await page.keyboard.press("v");
+  await expect(page.locator("#outline tr[data-host=worker-2]")).toContainText("Ready, drained");
+  await page.keyboard.press("v");
   await worker.getByRole("button", { name: /Uncordon/ }).click();
   await runFor(page, 2);
   await expect(worker.locator(".node-state")).toHaveText("Ready");

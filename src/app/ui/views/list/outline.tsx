@@ -12,6 +12,7 @@ import { serviceStatusText } from "../../../i18n/service-status";
 import { text } from "../../../i18n/text";
 import { viewMessages } from "../../../i18n/views";
 import { isUnschedulable, useShowsCapacity } from "../../core/settings/capacity";
+import { cordonText, useCordon } from "../shared/kit/machine-state";
 import { currentLists, currentScene, listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import type { Entity } from "../../core/navigation/entity-mark";
 import { openMenu, select } from "../../core/navigation/navigation";
@@ -83,6 +84,7 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
   const truth = useUi((state) => state.truth);
   const showsVersions = useCluster((state) => sceneOf(state)?.health.versions !== undefined);
   const mode = useCluster((state) => sceneOf(state)?.controlPlane);
+  const cordon = useCordon(id);
   if (!host) return null;
   const word = host.node?.word ?? "Unknown";
   return (
@@ -90,6 +92,7 @@ const HostRow = memo(function HostRow({ id }: { readonly id: string }): ReactNod
       <th scope="row">{id}</th>
       <td>
         {isProviderMachine(host.kind, mode) ? text.stage.managed : word}
+        {cordon && `, ${cordonText(cordon)}`}
         {host.operation && `, ${text.masters.operations[host.operation]}`}
       </td>
       {truth && (

@@ -1,4 +1,5 @@
 /** What has happened to a machine, and what Kubernetes says about its Node. */
+import { text } from "../../../../i18n/text";
 import type { HostView } from "../../../../worker/protocol/protocol";
 import { isDrained } from "../../../core/actions/draining";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
@@ -28,11 +29,17 @@ export function useOutage(host: HostView): Outage | undefined {
   return useTruth() ? outageOf(host, isBuilding) : undefined;
 }
 
-export const useCordon = ({ id, node }: HostView): "cordoned" | "drained" | undefined =>
+type Cordon = "cordoned" | "drained";
+
+export const useCordon = (id: string): Cordon | undefined =>
   useCluster((state) => {
-    if (node?.schedulable !== false) return undefined;
-    return isDrained(sceneOf(state), id) ? "drained" : "cordoned";
+    const scene = sceneOf(state);
+    if (scene?.hosts[id]?.node?.schedulable !== false) return undefined;
+    return isDrained(scene, id) ? "drained" : "cordoned";
   });
+
+export const cordonText = (cordon: Cordon): string =>
+  cordon === "drained" ? text.machine.drained : text.stage.cordoned;
 
 /** Why a machine has no Node: it has yet to register in a cluster that is being built, or a provider runs it. */
 export const useMissingNode = ({ kind, node }: HostView): "unregistered" | "managed" | undefined =>

@@ -11,7 +11,7 @@ import { lazyExtra } from "../../../core/components/lazy-extra";
 import { OMIT_FROM_PICTURES } from "../../../core/components/picture-role";
 import { useIsOnSlide } from "../on-slide";
 import { useTruth } from "../use-scene";
-import { nodeStatusText, useCordon, useMissingNode, useOutage } from "./machine-state";
+import { cordonText, nodeStatusText, useCordon, useMissingNode, useOutage } from "./machine-state";
 
 interface HostProps {
   readonly host: HostView;
@@ -77,7 +77,7 @@ export function MachineStatus({ host, density = "full", nodeStatus = "unusual" }
   const [truth, outage, cordon, missing] = [
     useTruth(),
     useOutage(host),
-    useCordon(host),
+    useCordon(host.id),
     useMissingNode(host),
   ];
   const { operation, diskSlowdown, faults } = host;
@@ -100,7 +100,7 @@ export function MachineStatus({ host, density = "full", nodeStatus = "unusual" }
       {cordon && !(isOneWord && outage) && (
         <b className="cordoned" data-cordon={cordon}>
           {!isOneWord && <Lock size={16} />}
-          {cordon === "drained" ? text.machine.drained : text.stage.cordoned}
+          {cordonText(cordon)}
         </b>
       )}
       {operation && (

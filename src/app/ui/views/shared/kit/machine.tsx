@@ -14,7 +14,7 @@ import { useCluster } from "../../../core/scene/cluster-store";
 import { useSelected, useTruth } from "../use-scene";
 import { Value } from "./card";
 import { useSceneBefore } from "./changes";
-import { isRunning, nodeStatusText, useCordon, useMissingNode } from "./machine-state";
+import { cordonText, isRunning, nodeStatusText, useCordon, useMissingNode } from "./machine-state";
 import { MachineStatus } from "./machine-status";
 
 interface HostProps {
@@ -24,10 +24,10 @@ interface HostProps {
 function HostName({ host }: HostProps): ReactNode {
   const off = useTruth() && !host.powered;
   const name = useCluster(({ config }) => withShortNames(config)(host.id));
-  const [missing, cordon] = [useMissingNode(host), useCordon(host)];
+  const [missing, cordon] = [useMissingNode(host), useCordon(host.id)];
   const states = [
     missing ? text.stage[missing === "managed" ? missing : "notANode"] : nodeStatusText(host),
-    cordon && (cordon === "drained" ? text.machine.drained : text.stage.cordoned),
+    cordon && cordonText(cordon),
     off && text.stage.noPower,
   ];
   return (
