@@ -79,7 +79,7 @@ export interface WorkloadView {
   /** Set while a StatefulSet's next change waits for one of its pods. */
   readonly orderedWait?: OrderedWait;
   readonly system: boolean;
-  /** An installed extension of the cluster, such as an ingress controller. The views do not turn to it by themselves. */
+  /** An installed extension of the cluster, such as an ingress controller. The views do not turn to it unasked. */
   readonly isAddOn?: true;
   /** A system workload on which no other workload depends. */
   readonly unused?: true;

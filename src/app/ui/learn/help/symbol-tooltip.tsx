@@ -28,7 +28,8 @@ const SYMBOLS: Readonly<Record<string, keyof LegendMessages["signs"]>> = {
 /** Symbols that are named by their `title`. */
 const TITLED = `.fault-sign, .slow-disk, .proc.frozen, .meter, .rack-cell,
   .node-chips > *,
-  .proc[data-fit="icon"], [data-form="signs"] > .proc, .pod:not([data-level="card"]), [data-entity^="link:"], [data-entity^="volume:"]`;
+  .proc[data-fit="icon"], [data-form="signs"] > .proc,
+  .pod:not([data-level="card"]), [data-entity^="link:"], [data-entity^="volume:"]`;
 const ANY_SYMBOL = [...Object.keys(SYMBOLS), TITLED].join();
 const TOOLTIP_ID = "symbol-tooltip";
 /** Interval for noticing that a symbol has moved or disappeared. */

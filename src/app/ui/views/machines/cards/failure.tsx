@@ -1,4 +1,4 @@
-/** What Kubernetes believes about a failed machine, and when that will change. */
+/** Kubernetes' belief about a failed machine, and the countdown to its change. */
 import type { ReactNode } from "react";
 import { text } from "../../../../i18n/text";
 import type { HostView } from "../../../../worker/protocol/protocol";

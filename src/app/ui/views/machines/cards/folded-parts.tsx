@@ -13,7 +13,7 @@ import { ProcessBox } from "./process-box";
 /** The minimum size for a master's collapsed components in one row on its card. */
 const ROW: Size = { w: 226, h: 19 };
 
-/** Components that the plan does not place. They show when narrated, outlined, selected or stopped, or with their machine. */
+/** Components that the plan does not place. They show when narrated, outlined or stopped, or on a selection. */
 export function FoldedParts({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {
   const parts = host.processes.filter(({ name }) => !plan.parts.has(name));
   const { pods, runtime, form } = plan;

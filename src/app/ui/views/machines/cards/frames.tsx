@@ -54,7 +54,7 @@ function PendingWorkers(): ReactNode {
   return count > 0 && <b className="text-gold">{text.stage.more(count)}</b>;
 }
 
-/** The meter stands on etcd's wire: between the first two members if they are far enough apart, or else in its middle. */
+/** The meter stands on etcd's wire: between the first two members if it fits, or else in the wire's middle. */
 function QuorumPlace({ layout }: { readonly layout: StageLayout }): ReactNode {
   const { masters, frames, busY, detail } = layout;
   const [first = "", second = ""] = masters;

@@ -31,7 +31,8 @@ const WIDTH = {
   twoTruths: 200,
   oneWord: 130,
   nameAndPower: 112,
-  largeName: 124, narrowCard: 228,
+  largeName: 124,
+  narrowCard: 228,
 };
 
 function Status({ host, plan }: { readonly host: HostView; readonly plan: CardPlan }): ReactNode {

@@ -25,7 +25,7 @@ import { useSelected, useTruth } from "../../shared/use-scene";
 const WIDTH = { icon: 21, name: 86, cloudName: 114 };
 /** The minimum heights of an etcd member for two and for three lines, in em. */
 const MEMBER_HEIGHT = { twoLines: 2.5, threeLines: 3.5 };
-/** In one line: the minimum width for a member's role, and the widths of its name with a role, and of a letter, in em. */
+/** In one line: the minimum width for a role, and the widths of the name with a role and of a letter (em). */
 const MEMBER_LINE = { role: 130, offset: 8, letter: 0.48 };
 /** Minimum width for a state beside the name. In a narrower box, "starting" and "stopping" replace the name. */
 const STATE_WIDTH = 190;

@@ -119,7 +119,7 @@ const WORKER_ROWS = {
   dense: { head: 28, top: 33, parts: 26, runtime: 75 },
   low: { head: 25, top: 28, parts: 21, runtime: 51 },
 };
-/** The gap between the kubelet and kube-proxy, in which their lines join: at least, at most, and per unit of a wide card. */
+/** The limits of the gap in which the lines of the kubelet and kube-proxy join, and its growth on a wide card. */
 const CHANNEL = { min: 24, max: 96, perWidth: 0.4 };
 /** In a column, the components take one more row, and leave a lane on their right for their lines. */
 const COLUMN = { row: 24, lane: 16, gap: 2 };

@@ -34,7 +34,7 @@ const MIN_WIDTH = {
   flatStrip: 380,
 };
 
-/** The free area goes to the system pods, which can run on any master. On a narrow card, the status begins in its left half. */
+/** System pods can run on any master, in its free area. On a narrow card, the status begins in its left half. */
 function freeAreas(area: Rect, hasStatusInHead: boolean): Pick<CardPlan, "pods" | "tray"> {
   if (hasStatusInHead) return { pods: area };
   return { tray: area, pods: { ...area, x: centreX(area), w: area.w / 2 } };
@@ -54,7 +54,7 @@ const ROWS: Readonly<Record<Detail, Readonly<Record<"head" | "free" | "row" | "g
   tight: { head: 26, free: 7, row: 20, gap: 1, below: 4 },
 };
 
-/** The widths for the smallest text: of the API server, of etcd, of the clients' icons and full names, and of the lines. */
+/** For the smallest text: the widths of the API server, of etcd, of the clients with icons, and of the lines. */
 const ROW_WIDTH = { server: 52, etcd: 90, clients: 138, link: 20, maxLink: 36 };
 
 /** From left to right: the API server's clients, the API server, and etcd. */

@@ -23,8 +23,8 @@ interface OutsidePlaces {
 }
 
 /**
- * In a band narrower than `FULL_BAND_WIDTH`, you have only your first word, and the users only the
- * count of their failed responses. `link` is the line from them to their Service, and `status` the least that the Services leave for the cluster's status.
+ * In a band narrower than `FULL_BAND_WIDTH`, you have only your first word, and the users only their rate or failures.
+ * `link` is the line from them to their Service, and `status` the least that the Services leave for the status.
  */
 const WIDTH = {
   short: { workstation: 76, cloud: 96, balancer: 172, users: 180, link: 32, status: 150 },
