@@ -20,9 +20,8 @@ const cut = (host: string): Move => ({ type: "cut", a: host, b: "*", direction: 
 const heal = (host: string): Move => ({ type: "heal", a: host, b: "*" });
 const BUDGET = line("kubectl create pdb web --selector=app=web --min-available=3");
 const ROLL_BACK = line("kubectl rollout undo deployment/web");
-const CRASH = line(
-  `kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"web","command":["false"]}]}}}}'`,
-);
+const FAILING = { spec: { template: { spec: { containers: [{ name: "web", command: ["false"] }] } } } };
+const CRASH = line(`kubectl patch deployment web -p '${JSON.stringify(FAILING)}'`);
 const DRAIN = line("kubectl drain worker-2 --ignore-daemonsets");
 
 const told = (...actions: readonly Move[]): Move[] =>
@@ -51,7 +50,7 @@ it.each(Object.entries(STORIES))("the story of %s has short sentences", (_, [key
   const beats: CaptionView[] = [];
   play(
     { id: "", config: DEFAULT_CLUSTER, moves },
-    { onPicture: ({ beat }) => void (beat && beats.push(beat)) },
+    { onPicture: ({ beat }) => void beats.push(...(beat ? [beat] : [])) },
   );
   expect(beats.map((beat) => beat.key)).toContain(key);
   // The user's own command may have any length.

@@ -3,7 +3,7 @@ import { X509_ERROR } from "../../../shared/kubernetes/messages";
 import type { CaptionMessages } from "../../../scene/narration/caption-messages";
 import { isPullError } from "../../../shared/kubernetes/image-errors";
 import { closingCaption, linkCaption, type ClosingMessages } from "../closing-caption";
-import type { StoryMessages, CaptionLines } from "../en/story";
+import type { StoryMessages } from "../en/story";
 import { formatUserAction } from "../action-messages";
 import { nameList } from "../name-list";
 import { schedulerReasons } from "../refusal";
@@ -16,11 +16,12 @@ import { refusedSentence, unsentSentences } from "./refusals";
 import { trafficCaptions } from "./traffic-captions";
 import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
-import { actor, failureText, remainingText, workloadCaptions } from "./workload-captions";
+import { actor, failureText, workloadCaptions } from "./workload-captions";
 import { kubeletCallCaptions } from "./kubelet-calls";
 import { mechanismCaptions } from "./mechanism-captions";
 import { masterCaptions } from "./masters";
 import { storageCaptions } from "./storage-captions";
+import { blamed, causes } from "./caption-causes";
 import { captionAdvice } from "./caption-advice";
 import { decimalText } from "../units";
 
@@ -46,15 +47,6 @@ function evictionText({
   const limit = seconds === 0 ? `auf ${host} nicht` : `nur ${formatWait(seconds)} lang`;
   return `${evicted}: ${by(pods, "Er toleriert", "Sie tolerieren")} den Taint ${evictedBy} ${limit}.`;
 }
-
-/** Adds a note if the process exited because of a bug in the simulator. */
-const blamed = (sentence: string, isFault = false): CaptionLines =>
-  isFault
-    ? [
-        sentence,
-        "Das ist ein Fehler in Kubarium, nicht in deinem Cluster. Die Konsole des Browsers sagt, wie du ihn meldest.",
-      ]
-    : sentence;
 
 const formatWait = (seconds: number): string =>
   seconds > 0 && seconds % 60 === 0
@@ -469,16 +461,7 @@ export const story: StoryMessages = {
   captions: captionMessages,
   linkLines: (problem) => linkCaption(problem, closing),
   who: /^(?:Du|Dein Controller|Nutzer|Die Lektion|Die Cloud|Der \S+-(?:Provisioner|Attacher|Resizer|Binder))\b/,
-  causes: {
-    noQuorum: "etcd hat kein Quorum.",
-    bug: "Das ist ein Fehler in Kubarium.",
-    budget: ({ ready, want }) =>
-      `Es verlangt ${plural(want, "bereiten Pod", "bereite Pods")} und hat ${ready}.`,
-    mount: (object) => `Der Mount von ${object} scheitert weiterhin.`,
-    lostRequests: (count) =>
-      `${plural(count, "Anfrage scheiterte", "Anfragen scheiterten")} an einem endenden Pod.`,
-    remaining: remainingText,
-  },
+  causes,
   obstacleText,
   autoscalerReason: (reason) => `Grund: ${reason}.`,
   standIn: (old, now) => `${old} gibt es in diesem Cluster nicht; ${now} steht dafür.`,

@@ -18,10 +18,11 @@ import { storageCaptions } from "./storage-captions";
 import { trafficCaptions } from "./traffic-captions";
 import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
-import { actor, failureText, remainingText, workloadCaptions } from "./workload-captions";
+import { actor, failureText, workloadCaptions } from "./workload-captions";
 import { kubeletCallCaptions } from "./kubelet-calls";
 import { mechanismCaptions } from "./mechanism-captions";
 import { masterCaptions } from "./masters";
+import { blamed, causes } from "./caption-causes";
 import { captionAdvice } from "./caption-advice";
 
 export type CaptionLines = string | readonly [sentence: string, more: string];
@@ -71,15 +72,6 @@ function evictionText({
     : `${evicted}: ${it(pods, "it tolerates", "they tolerate")} ` +
         `the taint ${evictedBy} for only ${formatWait(seconds)}.`;
 }
-
-/** Adds a note if the process exited because of a bug in the simulator. */
-const blamed = (sentence: string, isFault = false): CaptionLines =>
-  isFault
-    ? [
-        sentence,
-        "This is a bug in Kubarium, not in your cluster. The browser's console explains how to report it.",
-      ]
-    : sentence;
 
 /** Formats seconds: 300 as "5 minutes", 45 as "45 s". */
 const formatWait = (seconds: number): string =>
@@ -475,14 +467,7 @@ export const story: StoryMessages = {
   captions: captionMessages,
   linkLines: (problem) => linkCaption(problem, closing),
   who: /^(?:Your controller|You|Users|The lesson|The cloud|The \S+ (?:provisioner|attacher|resizer|binder))\b/,
-  causes: {
-    noQuorum: "etcd has no quorum.",
-    bug: "This is a bug in Kubarium.",
-    budget: ({ ready, want }) => `It needs ${plural(want, "healthy pod")} and has ${ready}.`,
-    mount: (object) => `The mount of the ${object} still fails.`,
-    lostRequests: (count) => `${plural(count, "request")} failed at a terminating pod.`,
-    remaining: remainingText,
-  },
+  causes,
   obstacleText,
   autoscalerReason: (reason) => `Reason: ${reason}.`,
   standIn: (old, now) => `${old} is not in this cluster; ${now} is used instead.`,

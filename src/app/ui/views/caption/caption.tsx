@@ -79,7 +79,7 @@ const READING_BAR = clsx(
   "motion-reduce:[animation-timing-function:steps(10)]!",
 );
 
-/** What the user has opened to read. */
+/** An open popover: a term's definition, or the card of How?. */
 type Explanation = "term" | "detail";
 
 interface BeatProps {
