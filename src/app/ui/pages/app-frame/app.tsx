@@ -357,7 +357,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
             data-panels={(hasPanels && isPanelOpen) || undefined}
           >
             {showsDiagram && hasTabRow && !isSlide && <ViewBar withExport={!hasShareMenu} />}
-            {!small && hasStage && <Workloads isBesideLesson={taught} />}
+            {!small && hasStage && view !== "what-if" && <Workloads isBesideLesson={taught} />}
             {showsResults ? (
               area(results)
             ) : hasBody ? (

@@ -43,7 +43,7 @@ const command = (id: string, label: string, Icon: LucideIcon): ReactNode => (
   </Button>
 );
 
-const BAR = "top-bar relative z-bar h-[calc(3em+2px)] border-b border-line low:h-9";
+const BAR = "top-bar relative z-bar h-[calc(3em+2px)] border-b border-line low:h-8.5";
 /** Both sides take the same width if they can, which centers the tabs. */
 const SIDE = "flex flex-1 items-center gap-[inherit] max-[400px]:*:px-[1vw]! max-[345px]:text-xs";
 

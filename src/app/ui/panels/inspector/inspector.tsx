@@ -196,7 +196,7 @@ export function Inspector({ entity }: { readonly entity: Entity }): ReactNode {
         <CloseButton label={text.inspector.close} onClick={close} />
       </div>
       <Tabs
-        className="flex min-h-0 flex-1 flex-col"
+        className="flex min-h-28 flex-1 flex-col"
         value={shown}
         onValueChange={(next) => inspect(entity, next)}
       >
