@@ -2,11 +2,13 @@
 import type { ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { LoopsView } from "../../../../scene/loops/types";
-import type { PodView } from "../../../worker/protocol/protocol";
+import type { HostView, PodView } from "../../../worker/protocol/protocol";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
 import { gonePods, useSceneBefore } from "../shared/kit/changes";
 import { styleOf, type Rect } from "../shared/kit/geometry";
 import { Machine } from "../shared/kit/machine";
+import { isRunning } from "../shared/kit/machine-state";
+import type { Density } from "../shared/kit/machine-status";
 import { Pod, Version } from "../shared/kit/pod";
 import { MONO_WIDTH, widthOf } from "../shared/kit/text";
 import { useHost, usePodsOf, useTruth } from "../shared/use-scene";
@@ -81,6 +83,16 @@ function Pods(
 
 /** Below these widths (em) the head has short words, one word, and no status of the Node. */
 const MIN_HEAD_WIDTH = { full: 20.5, brief: 16.5, status: 11 };
+/** "cordoned" with its button is this much shorter than an outage's words, and it lengthens those by that much (em). */
+const CORDON_WIDTH = { saved: 2, added: 6 };
+
+function densityOf(host: HostView, width: number): Density {
+  const cordon = isRunning(host) && !host.isCutOff ? CORDON_WIDTH.saved : -CORDON_WIDTH.added;
+  const room = host.node?.schedulable === false ? width + cordon : width;
+  if (room >= MIN_HEAD_WIDTH.full) return "full";
+  return room >= MIN_HEAD_WIDTH.brief ? "brief" : "tight";
+}
+
 /** The width of a zone's name (em). */
 const ZONE_WIDTH = 3.8;
 
@@ -97,7 +109,7 @@ export function Worker({ place, showsReady, children, ...shared }: WorkerProps):
       className="loops-worker"
       style={styleOf(place.box)}
       detail={hasZone && <small>{host.zone}</small>}
-      density={width >= MIN_HEAD_WIDTH.full ? "full" : width >= MIN_HEAD_WIDTH.brief ? "brief" : "tight"}
+      density={densityOf(host, width)}
       nodeStatus={showsReady ? "always" : undefined}
       data-omits={width < MIN_HEAD_WIDTH.status ? "status" : undefined}
       data-lit={subjects.includes(name) || undefined}

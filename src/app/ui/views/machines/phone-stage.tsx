@@ -27,7 +27,7 @@ export function ScrollingMap({ outside }: { readonly outside?: readonly string[]
   const isTaught = useBoard(({ board }) => board !== null && !board.isSlide);
   return (
     <div className="picture-content phone-map">
-      <PhoneMap mode={isTaught ? "lesson" : "app"} {...(outside && { outside })} />
+      <PhoneMap mode={isTaught ? "lesson" : "app"} outside={outside} />
     </div>
   );
 }

@@ -77,11 +77,11 @@ export function useColumns(): Record<"masters" | "workers", number> {
 interface PhoneMapProps {
   readonly mode: Mode;
   /** The hosts outside the cluster to draw. */
-  readonly outside?: readonly string[];
+  readonly outside?: readonly string[] | undefined;
 }
 
 /** Its parent has the classes `picture-content` and `phone-map`. */
-export function PhoneMap({ mode, outside = [] }: PhoneMapProps): ReactNode {
+export function PhoneMap({ mode, outside }: PhoneMapProps): ReactNode {
   const masters = useCluster((state) => listsOf(state).masters);
   const workers = useCluster(useShallow(podHosts));
   const [managed, isHidden, columns] = [useCluster(isManaged), useHidesMasters(), useColumns()];
@@ -90,7 +90,7 @@ export function PhoneMap({ mode, outside = [] }: PhoneMapProps): ReactNode {
   const Mount = mode === "framed" ? Fragment : Staggered;
   const maxWorkers = MAX_WORKERS[mode === "framed" ? mode : "scrolling"];
   const hostsOf = (...ids: string[]): ReactNode =>
-    ids.map((id) => outside.includes(id) && <OutsideHost key={id} id={id} />);
+    ids.map((id) => outside?.includes(id) && <OutsideHost key={id} id={id} />);
   return (
     <>
       <div className="phone-zones">
