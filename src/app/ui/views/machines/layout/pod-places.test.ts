@@ -89,3 +89,9 @@ it("widens tiles for long names, and leaves room for volumes below them", () => 
   const [first] = place(600, 100, { slots: 2, letters: 24, volumes: true });
   expect(first).toSatisfy(({ w, h }: PodPlace) => w >= 24 * 10.8 && h + VOLUME_HEIGHT <= 100);
 });
+
+it("has names of 20 px beside smaller text while the tiles fit, except on a small card", () => {
+  const fontIn = (w: number, slots: number): number | undefined =>
+    placePods({ ...PLAN, form: "names", pods: rect(0, 0, w, 60) }, { ...NEEDS, slots }).get(0)?.font;
+  expect([fontIn(280, 3), fontIn(280, 4), fontIn(185, 1)]).toEqual([20, 16, 16]);
+});

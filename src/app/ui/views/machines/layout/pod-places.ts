@@ -6,6 +6,8 @@ import type { StageLayout } from "./layout";
 
 export interface PodPlace extends Rect {
   readonly level: "tile" | "square" | "dot";
+  /** The size of its text. */
+  readonly font: number;
 }
 
 /** Pod positions by slot. Empty if there are so many pods that they are drawn as bars. */
@@ -53,6 +55,8 @@ const LETTERS = { suffix: 6, default: 9, max: 28 };
 const ERROR_SPARE = 3.5;
 /** The smallest square that is a target for a pointer. */
 const MIN_SQUARE = 24;
+/** In an area of this width, names have the size for a projector if they fit, whatever the size of other text. */
+const MIN_WIDTH_FOR_LARGE_TEXT = 200;
 const SIDES = [48, 44, 40, 34, 29, MIN_SQUARE, 20, 16, 12, 9, 7];
 
 const lettersIn = (w: number, font: number): number => Math.floor((w / font - TILE.across) / TILE.letter);
@@ -60,8 +64,14 @@ const widthOf = (letters: number, font: number): number =>
   (Math.min(LETTERS.max, letters) * TILE.letter + TILE.across) * font;
 const heightOf = (rows: number, font: number): number => (rows * TILE.row + TILE.down) * font;
 
+const largestFont = (area: Rect, font: number): number =>
+  area.w >= MIN_WIDTH_FOR_LARGE_TEXT && area.h >= heightOf(1, textSizeOf("large"))
+    ? textSizeOf("large")
+    : font;
+
 /** The requirements of one attempt to place tiles. */
 interface Demands {
+  readonly font: number;
   readonly rows: number;
   readonly letters: number;
   readonly volumes: boolean;
@@ -81,10 +91,10 @@ function widthsIn(total: number, max: number, min: number, needed: readonly numb
 function asTiles(
   area: Rect,
   slots: readonly number[],
-  font: number,
   letters: number,
   demands: Demands,
 ): PodPlaces | undefined {
+  const { font } = demands;
   const below = demands.volumes ? VOLUME_HEIGHT : 0;
   const widest = Math.max(MAX_TILE.w, widthOf(letters + 1, font));
   for (let rows = 1; rows <= slots.length; rows++) {
@@ -110,7 +120,7 @@ function asTiles(
       const gap = rows > 1 && columns === 2 ? Math.min(LANE, area.w - left - second) : POD_GAP;
       let { x } = area;
       for (const [at, w] of widths?.entries() ?? []) {
-        places.set(own[at] ?? 0, { x, y: area.y + row * (h + below + POD_GAP), w, h, level: "tile" });
+        places.set(own[at] ?? 0, { x, y: area.y + row * (h + below + POD_GAP), w, h, level: "tile", font });
         x += w + gap;
       }
     }
@@ -120,12 +130,13 @@ function asTiles(
 }
 
 /** The size of a pod that stays a tile among squares. */
-type Kept = readonly [slot: number, size: Size];
+type Kept = readonly [slot: number, size: Size & Pick<PodPlace, "font">];
 
 function inRows(
   area: Rect,
   slots: readonly number[],
   side: number,
+  font: number,
   kept: readonly Kept[],
 ): PodPlaces | undefined {
   const [places, tiles] = [new Map<number, PodPlace>(), new Map(kept)];
@@ -138,7 +149,14 @@ function inRows(
     if (x + w > right(area)) [x, y, high] = [area.x, y + high + gap, side];
     high = Math.max(high, h);
     if (y + high > bottom(area) || w > area.w) return undefined;
-    places.set(slot, { x, y, w, h, level: tile ? "tile" : side >= 20 ? "square" : "dot" });
+    places.set(slot, {
+      x,
+      y,
+      w,
+      h,
+      level: tile ? "tile" : side >= 20 ? "square" : "dot",
+      font: tile?.font ?? font,
+    });
     x += w + gap;
   }
   return places;
@@ -146,25 +164,29 @@ function inRows(
 
 /** Errors keep their words and narrated pods their names, unless that would turn the other squares into dots. */
 function asSquares(area: Rect, slots: readonly number[], font: number, needs: PodNeeds): PodPlaces {
-  const largest = SIDES.find((side) => inRows(area, slots, side, [])) ?? 0;
+  const largest = SIDES.find((side) => inRows(area, slots, side, font, [])) ?? 0;
   const sides = SIDES.filter((side) => side <= largest && (largest < MIN_SQUARE || side >= MIN_SQUARE));
   const [line, twoLines] = [Math.max(MIN_SQUARE, heightOf(1, font)), heightOf(2, font)];
+  const nameFont = largestFont(area, font);
   const errors = (needs.states ?? []).filter(({ isError }) => isError);
   const kept = [
     ...errors.map(({ slot, w }): Kept => [
       slot,
-      { w: Math.ceil(w * font), h: twoLines > area.h ? line : twoLines },
+      { w: Math.ceil(w * font), h: twoLines > area.h ? line : twoLines, font },
     ]),
     ...needs.named
       .filter((slot) => !errors.some((one) => one.slot === slot))
       .map((slot): Kept => {
-        const letters = Math.max(LETTERS.default, Math.min(needs.letters, lettersIn(area.w, font)));
-        return [slot, { w: widthOf(letters, font), h: line }];
+        const letters = Math.max(LETTERS.default, Math.min(needs.letters, lettersIn(area.w, nameFont)));
+        return [
+          slot,
+          { w: widthOf(letters, nameFont), h: Math.max(line, heightOf(1, nameFont)), font: nameFont },
+        ];
       }),
   ].filter(([, { w }]) => w <= area.w);
   for (let count = kept.length; ; count = Math.floor(count / 2)) {
     for (const side of sides) {
-      const places = inRows(area, slots, side, kept.slice(0, count));
+      const places = inRows(area, slots, side, font, kept.slice(0, count));
       if (places) return places;
     }
     if (count === 0) return new Map();
@@ -178,16 +200,18 @@ export function placePods({ pods: area, form }: CardPlan, needs: PodNeeds): PodP
   const slots = [...Array.from({ length: needs.used ?? needs.slots }, (_, slot) => slot), ...needs.opened];
   // A name loses its suffix or its start, but no more, while there is another way.
   const letters = Math.max(LETTERS.suffix, needs.letters - LETTERS.suffix);
-  const rows = area.h < heightOf(2, font) ? 1 : 2;
-  const least = rows === 1 ? LETTERS.default : LETTERS.suffix;
-  const attempts: Demands[] = [
-    { rows, letters: Math.max(least, letters), volumes, states },
-    { rows, letters: least, volumes, states },
-    { rows, letters: least, volumes: false, states },
-    { rows, letters: least, volumes: false, states: errors },
-  ];
-  for (const demands of attempts) {
-    const places = asTiles(area, slots, font, needs.letters, demands);
+  const attemptsAt = (size: number): Demands[] => {
+    const rows = area.h < heightOf(2, size) ? 1 : 2;
+    const least = rows === 1 ? LETTERS.default : LETTERS.suffix;
+    return [
+      { font: size, rows, letters: Math.max(least, letters), volumes, states },
+      { font: size, rows, letters: least, volumes, states },
+      { font: size, rows, letters: least, volumes: false, states },
+      { font: size, rows, letters: least, volumes: false, states: errors },
+    ];
+  };
+  for (const demands of [...attemptsAt(largestFont(area, font)).slice(0, 2), ...attemptsAt(font)]) {
+    const places = asTiles(area, slots, needs.letters, demands);
     if (places) return places;
   }
   return asSquares(area, slots, font, needs);

@@ -2,7 +2,7 @@
 import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
 import { Cross } from "../../../core/components/glyphs";
-import { textSizeOf, type CardPlan } from "../layout/card-plans";
+import type { CardPlan } from "../layout/card-plans";
 import { styleOf } from "../../shared/kit/geometry";
 import type { PodPlaces } from "../layout/pod-places";
 import { Pod } from "../../shared/kit/pod";
@@ -22,16 +22,16 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
   const visible = useVisiblePods(id);
   const truth = useTruth();
   const { born, left } = usePodChanges(pods);
-  const fontSize = textSizeOf(plan.form);
   const sized = useMemo(
     () =>
       new Map(
         [...places].map(([slot, place]) => {
+          const fontSize = place.font;
           const size = { w: place.w / fontSize, h: place.h / fontSize };
           return [slot, { level: place.level, size, style: { ...styleOf(place), fontSize } }];
         }),
       ),
-    [places, fontSize],
+    [places],
   );
   if (places.size === 0 && visible.length > 0)
     return (
@@ -45,7 +45,7 @@ export const MachinePods = memo(function MachinePods({ id, plan, places }: Machi
         (slot) =>
           sized.has(slot) && (
             <div key={slot} className="just-left" style={sized.get(slot)?.style}>
-              <Cross />
+              <Cross size={20} />
             </div>
           ),
       )}
