@@ -88,7 +88,7 @@ test("the diagram fits 700×400 and a phone, without scrolling or small text", a
   await openLoops(page);
   await scaleUp(page);
   for (const [width, height, form, font] of [
-    [700, 400, "compact", "13px"],
+    [700, 400, "compact", "14px"],
     [390, 844, "stacked", "14px"],
   ] as const) {
     await page.setViewportSize({ width, height });

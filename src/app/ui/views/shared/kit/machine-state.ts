@@ -1,4 +1,4 @@
-/** What has happened to a machine, and what Kubernetes says about its Node. */
+/** Derives a machine's outage, and the status of its Node. */
 import { text } from "../../../../i18n/text";
 import type { HostView } from "../../../../worker/protocol/protocol";
 import { isDrained } from "../../../core/actions/draining";
@@ -41,7 +41,7 @@ export const useCordon = (id: string): Cordon | undefined =>
 export const cordonText = (cordon: Cordon): string =>
   cordon === "drained" ? text.machine.drained : text.stage.cordoned;
 
-/** Why a machine has no Node: it has yet to register in a cluster that is being built, or a provider runs it. */
+/** A machine without a Node has yet to register in a cluster that is being built, or a provider runs it. */
 export const useMissingNode = ({ kind, node }: HostView): "unregistered" | "managed" | undefined =>
   useCluster((state) => {
     if (node) return undefined;
