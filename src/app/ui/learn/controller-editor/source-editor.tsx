@@ -1,4 +1,5 @@
 /** A controlled CodeMirror editor that can mark one line and flag another as faulty. */
+import { clsx } from "clsx";
 import { completionStatus } from "@codemirror/autocomplete";
 import { Compartment, EditorState, type Extension } from "@codemirror/state";
 import { Decoration, EditorView } from "@codemirror/view";
@@ -93,7 +94,10 @@ export function SourceEditor(props: Props): ReactNode {
   return (
     <div
       ref={parent}
-      className="controller-code group flex min-h-[12em] flex-[1_1_0] flex-col-reverse border-t border-line2 min-[1000px]:min-h-[5em]"
+      className={clsx(
+        "controller-code group flex min-h-[12em] flex-[1_1_0] flex-col-reverse",
+        "border-t border-line2 min-[1000px]:min-h-[5em]",
+      )}
     >
       <small
         id="controller-keys"

@@ -38,7 +38,7 @@ export function OwnResultDialog({ picked, course }: OwnResult): ReactNode {
       {content === undefined ? (
         <p role="status">{learningMessages().homework.reading}</p>
       ) : "key" in content ? (
-        <p role="alert" className="rounded-lg border border-bad px-3 py-2 wrap-anywhere">
+        <p role="alert" className="rounded-md border border-bad px-3 py-2 wrap-anywhere">
           <b className="font-medium">{picked.path}:</b> {errorText(content)}
         </p>
       ) : (

@@ -1,4 +1,5 @@
 /** The console's clocks: elapsed time against the deck's plan, and time of day. */
+import { clsx } from "clsx";
 import { Clock, RotateCcw, Timer } from "lucide-react";
 import { useEffect, useState } from "react";
 import type { ReactNode } from "react";
@@ -57,7 +58,12 @@ export function Clocks(): ReactNode {
   const { elapsed, clock } = consoleMessages();
   return (
     <>
-      <div className="ml-auto flex flex-none gap-[1em] font-mono font-semibold text-ink *:items-center *:gap-[0.3em] sm:[div+&]:ml-[0.4em]">
+      <div
+        className={clsx(
+          "ml-auto flex flex-none gap-[1em] font-mono font-semibold text-ink",
+          "*:items-center *:gap-[0.3em] sm:[div+&]:ml-[0.4em]",
+        )}
+      >
         <span role="timer" aria-label={elapsed} title={elapsed} className="flex">
           <Timer size="1em" className="text-dim" aria-hidden />
           {formatElapsed(now - began)}

@@ -85,7 +85,12 @@ function Header(): ReactNode {
   const slide = useSlide((state) => state.slide);
   const { title, place, slideNumber } = consoleMessages();
   return (
-    <header className="flex flex-wrap items-center gap-x-[0.8em] gap-y-[0.2em] px-[0.8em] py-[0.5em] text-mut sm:px-[1em]">
+    <header
+      className={clsx(
+        "flex flex-wrap items-center gap-x-[0.8em] gap-y-[0.2em]",
+        "px-[0.8em] py-[0.5em] text-mut sm:px-[1em]",
+      )}
+    >
       <h1 className="text-larger font-semibold text-ink max-sm:flex-[60%]">
         {slide ? slideNumber(slide.index + 1, slide.count) : (board?.lesson ?? title)}
       </h1>

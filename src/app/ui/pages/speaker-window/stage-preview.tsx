@@ -20,7 +20,7 @@ export function StagePreview({ children }: { readonly children?: ReactNode }): R
     <figure
       ref={frame}
       // It shrinks to make space for the cards below, and the stage adapts to the new height.
-      className="relative min-h-[14em] overflow-hidden rounded-md border border-line [&_.react-flow\_\_attribution]:hidden"
+      className="relative min-h-[14em] overflow-hidden rounded-md border border-line [&_[class*=attribution]]:hidden "
       aria-label={consoleMessages().picture}
       style={{ aspectRatio: ratio }}
     >

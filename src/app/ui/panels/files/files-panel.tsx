@@ -30,7 +30,7 @@ import "./files-panel.css";
 const PANEL = clsx(
   "files-panel relative flex w-[clamp(400px,36vw,900px)] flex-none flex-col border-r border-line2 bg-bg2",
   "text-panel leading-[1.35]",
-  "in-data-present:w-[42vw] present:text-projected in-data-slide:text-(length:--size-slide-sm)",
+  "in-data-present:w-[42vw] present:text-projected in-data-slide:text-slide-sm",
   "[&_.btn]:h-[2em] [&_.btn]:min-w-[2em] [&_.btn]:flex-none [&_.btn:not(.primary)]:text-ink",
 );
 

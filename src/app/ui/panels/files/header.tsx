@@ -37,7 +37,7 @@ interface TabsProps extends Props {
 }
 
 const TAB =
-  "flex h-[2em] max-w-full items-center gap-[0.25em] rounded-lg border border-transparent pr-[0.25em] pl-[0.6em] " +
+  "flex h-[2em] max-w-full items-center gap-[0.25em] rounded-md border border-transparent pr-[0.25em] pl-[0.6em] " +
   "font-semibold text-mut -outline-offset-2 aria-selected:border-line2 aria-selected:bg-card2 aria-selected:text-ink " +
   "forced-colors:aria-selected:[outline:3px_solid_Highlight]";
 

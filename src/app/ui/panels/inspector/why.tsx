@@ -88,7 +88,7 @@ function Chain({ hops, verdicts, onPoint }: ChainProps): ReactNode {
             <button
               type="button"
               className={clsx(
-                "grid w-full grid-cols-[22px_minmax(0,1fr)] gap-x-2.5 rounded-lg px-2 py-1.5 text-left",
+                "grid w-full grid-cols-[22px_minmax(0,1fr)] gap-x-2.5 rounded-md px-2 py-1.5 text-left",
                 "hover:bg-card2 aria-[current]:bg-card2",
               )}
               aria-current={looks && caption.id === followed ? "time" : undefined}

@@ -108,7 +108,7 @@ export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): Reac
       className={clsx(
         "mono text-xs/[1.45] font-normal whitespace-pre-wrap wrap-anywhere",
         // The inspector is enlarged while presenting, which the zoom takes back.
-        "min-[900px]:in-data-slide:text-(length:--size-slide-sm)/[1.2] min-[900px]:in-data-slide:[zoom:0.61]",
+        "min-[900px]:in-data-slide:text-slide-sm/[1.2] min-[900px]:in-data-slide:[zoom:0.61]",
       )}
       aria-label={label}
       data-yaml

@@ -102,7 +102,12 @@ export function VoteResults(): ReactNode {
           <Row key={variation.id} variation={variation} count={isClass ? countOf(variation) : undefined} />
         ))}
       </ol>
-      <footer className="mt-auto flex flex-wrap items-center justify-between gap-x-[2em] gap-y-[0.4em] pt-[0.6em] text-mut">
+      <footer
+        className={clsx(
+          "mt-auto flex flex-wrap items-center justify-between",
+          "gap-x-[2em] gap-y-[0.4em] pt-[0.6em] text-mut",
+        )}
+      >
         <Legend />
         {results.length > 0 && <p>{words.seeIt}</p>}
       </footer>

@@ -4,7 +4,7 @@ import { Dialog } from "radix-ui";
 import type { ReactNode } from "react";
 import type { ClassOffer } from "../../../../shared/contracts/class-offer";
 import { startNewClass, useClassRun } from "../../core/session/class-run";
-import { useFittedText } from "../../views/shared/use-fitted-text";
+import { useFittedText } from "../../core/hooks/use-fitted-text";
 import { Button } from "../../core/components/button";
 import { Cross } from "../../core/components/glyphs";
 import { QrCode } from "../../core/components/qr-code";
@@ -46,7 +46,8 @@ export function Invitation({ address, code }: Pick<ClassOffer, "address" | "code
       <Dialog.Portal>
         <Dialog.Content
           className={clsx(
-            "fixed inset-0 z-dialog grid grid-cols-1 grid-rows-[auto_minmax(0,1fr)_auto_auto_auto] justify-items-center gap-[2vh]",
+            "fixed inset-0 z-dialog grid grid-cols-1 grid-rows-[auto_minmax(0,1fr)_auto_auto_auto]",
+            "justify-items-center gap-[2vh]",
             "bg-bg px-[4vw] py-[3vh] text-center text-panel md:text-projected",
           )}
           aria-describedby={undefined}

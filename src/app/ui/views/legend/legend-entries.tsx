@@ -98,18 +98,18 @@ const machines = (signs: LegendMessages["signs"]): Entry[] => [
       <Crown size={17} />
     </span>,
   ],
-  [signs.active, <span key="active" className="h-5 w-9 rounded border border-line2 bg-card2" />],
+  [signs.active, <span key="active" className="h-5 w-9 rounded-sm border border-line2 bg-card2" />],
   [
     signs.standby,
     <span key="standby" className="rounded-md border border-line2 p-0.5 text-mut">
       <ComponentIcon name="kube-scheduler" />
     </span>,
   ],
-  [signs.slot, <span key="slot" className="h-5 w-9 rounded border-2 border-dotted border-(--pull)" />],
-  [signs.starting, <span key="starting" className="launching h-5 w-9 rounded" />],
+  [signs.slot, <span key="slot" className="h-5 w-9 rounded-sm border-2 border-dotted border-(--pull)" />],
+  [signs.starting, <span key="starting" className="launching h-5 w-9 rounded-sm" />],
   [
     signs.stopped,
-    <s key="stopped" className="hatched rounded border border-bad px-1 text-bad">
+    <s key="stopped" className="hatched rounded-sm border border-bad px-1 text-bad">
       etcd
     </s>,
   ],

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import type { CaptionText } from "../../../i18n/captions";
-import { useFittedText } from "./use-fitted-text";
+import { useFittedText } from "../../core/hooks/use-fitted-text";
 
 interface Props {
   readonly caption: Pick<CaptionText, "sentence" | "more">;

@@ -11,7 +11,7 @@ import { useBodyImages } from "./body-images";
 import { withCodeSpans } from "../../core/components/code-spans";
 import { HomeworkAddress, HomeworkCode, HomeworkHostField } from "./homework-code";
 import { withLongCode } from "./long-code-block";
-import { useFittedText } from "../shared/use-fitted-text";
+import { useFittedText } from "../../core/hooks/use-fitted-text";
 import { useRevealed } from "./use-revealed";
 import "./content.css";
 

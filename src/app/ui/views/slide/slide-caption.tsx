@@ -18,7 +18,7 @@ import type { Slide } from "../../core/session/slide";
 import { withCodeSpans } from "../../core/components/code-spans";
 import { LabAddress } from "./homework-code";
 import { SlideAnswers, type Voting } from "./slide-answers";
-import { useFittedText } from "../shared/use-fitted-text";
+import { useFittedText } from "../../core/hooks/use-fitted-text";
 
 /** Shorter gaps between two steps are not mentioned (virtual µs). */
 const MIN_ELAPSED = 10_000_000;

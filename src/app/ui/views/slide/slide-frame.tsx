@@ -12,7 +12,7 @@ import { SlidePointers } from "./slide-pointers";
 import { SlideProblems } from "./slide-problems";
 import { SlideStatus } from "./slide-status";
 import { useAside } from "./use-aside";
-import { useFittedText } from "../shared/use-fitted-text";
+import { useFittedText } from "../../core/hooks/use-fitted-text";
 import "./slide.css";
 import "./content.css";
 import "./stacked.css";

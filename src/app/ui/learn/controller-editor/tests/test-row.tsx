@@ -1,4 +1,3 @@
-import { clsx } from "clsx";
 import { useState, type ReactNode } from "react";
 import type { TestId, TestResult } from "../../../../../engine/controller-tests/results";
 import { publicBug, testHint, testMessage, testSummary, testTitle } from "../../../../i18n/controller-tests";
@@ -8,10 +7,16 @@ import { Button, ignoreDoubleClick } from "../../../core/components/button";
 import { intoView } from "../../../core/hooks/into-view";
 import { CountChart } from "./count-chart";
 import { ACTIONS, Note, VERDICT } from "./parts";
+import { styled } from "../../../core/components/styled";
 
 const MARKS = { passed: "✓", failed: "✗", waiting: "·", skipped: "–" } as const;
 
-const TOGGLE = clsx(
+const Row = styled("li", VERDICT, "rounded-em-lg border-2");
+
+const Summary = styled("small", "ml-auto text-end text-smaller");
+
+const Toggle = styled(
+  "button",
   "flex w-full items-baseline gap-[0.5em] rounded-em-md px-[0.6em] py-[0.2em] text-start wrap-normal",
   "enabled:hover:bg-card disabled:text-mut disabled:opacity-100 phone:py-2.5",
 );
@@ -71,37 +76,22 @@ export function TestRow({ id, result, running, isExpanded, onToggle, ...details 
   const state = result ? (result.passed ? "passed" : "failed") : unfinished;
   const stateText = testResultMessages().states[state];
   return (
-    <li
-      className={clsx(
-        VERDICT,
-        "rounded-em-lg border-2",
-        result && isExpanded ? "border-(--verdict) bg-card" : "border-transparent",
-      )}
+    <Row
+      className={result && isExpanded ? "border-(--verdict) bg-card" : "border-transparent"}
       data-test={id}
       data-state={state}
     >
-      <button
-        type="button"
-        className={TOGGLE}
-        disabled={!result}
-        aria-expanded={isExpanded}
-        onClick={onToggle}
-      >
+      <Toggle type="button" disabled={!result} aria-expanded={isExpanded} onClick={onToggle}>
         <b className="w-[1em] flex-none text-center text-(--verdict,var(--mut))" aria-hidden>
           {MARKS[state]}
         </b>
         <span>{testTitle(id)}</span>
         {result && <span className="sr-only">{stateText}</span>}
-        <small
-          className={clsx(
-            "ml-auto text-end text-smaller",
-            state === "failed" ? "text-(--verdict)" : "text-mut",
-          )}
-        >
+        <Summary className={state === "failed" ? "text-(--verdict)" : "text-mut"}>
           {result ? testSummary(result) : stateText}
-        </small>
-      </button>
+        </Summary>
+      </Toggle>
       {result && isExpanded && <Details result={result} {...details} />}
-    </li>
+    </Row>
   );
 }

@@ -51,7 +51,7 @@ function YamlDiff({ before, after }: Pick<ApplyFormProps, "before" | "after">): 
   const lines = useMemo(() => changedLines(old, now), [old, now]);
   return (
     <div
-      className="preview relative min-h-[58px] shrink-[1000] rounded-lg border border-line2 bg-card2"
+      className="preview relative min-h-[58px] shrink-[1000] rounded-md border border-line2 bg-card2"
       style={{ height: 16 * lines.length + 10 }}
     >
       {/* Only whole lines show, however much the form shrinks the box. */}

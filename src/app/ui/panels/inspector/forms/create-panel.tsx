@@ -40,7 +40,7 @@ function KindList(): ReactNode {
         <button
           key={kind}
           type="button"
-          className="-mx-2 rounded-lg px-2 py-1 text-left hover:bg-card2"
+          className="-mx-2 rounded-md px-2 py-1 text-left hover:bg-card2"
           data-add={kind}
           onClick={() => openLayer({ name: "create", kind })}
         >

@@ -31,7 +31,7 @@ export function SampleApp(): ReactNode {
       <GroupLabel>{sample.section}</GroupLabel>
       <button
         type="button"
-        className="-mx-2 rounded-lg px-2 py-1 text-left hover:bg-card2"
+        className="-mx-2 rounded-md px-2 py-1 text-left hover:bg-card2"
         data-add="three-tier"
         aria-disabled={isRunning}
         onClick={({ detail }) => isRunning || detail > 1 || attempt(sample.name, addSample())}

@@ -72,7 +72,7 @@ function Facts({
         <span className="flex flex-wrap justify-between gap-x-[0.4em] py-[0.1em]">
           <b
             className={clsx(
-              "rounded-[0.3em] px-[0.3em] font-bold",
+              "rounded-em-sm px-[0.3em] font-bold",
               priority === topPriority ? "bg-ink text-card" : "bg-card text-ink ring ring-mut",
             )}
           >
@@ -114,7 +114,7 @@ function PlacedPod({ pod, resources, differences, omitted }: PlacedPodProps): Re
       {letter && (
         <b
           className={clsx(
-            "own-surface absolute inset-y-0 left-0 grid place-items-center rounded-l-[0.35em]",
+            "own-surface absolute inset-y-0 left-0 grid place-items-center rounded-l-em-sm",
             sign ? "w-[1.45em]" : "w-[0.5em]",
             BANDS[(letter.charCodeAt(0) + Number(letter.slice(1) || 1) - 1) % BANDS.length],
           )}

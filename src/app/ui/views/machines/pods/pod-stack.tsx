@@ -96,7 +96,7 @@ export function PodStack({ pods, single = false }: PodStackProps): ReactNode {
   const shown = groups.slice(0, MAX_BARS);
   const rest = groups.slice(MAX_BARS).reduce((sum, { total }) => sum + total, 0);
   return (
-    <div className="grid gap-1 text-[11px] text-mut">
+    <div className="grid gap-1 text-xs text-mut">
       {shown.map((group) => (
         <div key={group.workload}>
           <span translate="no" className="mono text-ink">
