@@ -13,7 +13,6 @@ import { SlideWorkload, WorkloadBar } from "../../views/workload-cards/workload-
 import { usePodFlight } from "../../views/machines/pods/use-pod-flight";
 import { KeyHint } from "../../views/selection/key-hint";
 import { SelectionCard } from "../../views/selection/selection-card";
-import { useClasses } from "../../core/session/classes";
 import { useSlide } from "../../core/session/slide";
 import { useCluster, type ClusterState } from "../../core/scene/cluster-store";
 import { openLayer, useIsOpen, useLayer, useNavigation, useViewName } from "../../core/navigation/navigation";
@@ -27,9 +26,8 @@ import {
 } from "../../core/navigation/layers";
 import { embedded, toast, useUi } from "../../core/settings/ui-store";
 import { PastNote } from "../../panels/timeline/past-note";
-import { TransportBar } from "../../panels/timeline/transport-bar";
 import { installAddressSync, installBackNavigation } from "./browser-history";
-import { ConnectMark } from "../menus/connect-mark";
+import { useBars } from "./bars";
 import { useCoveringBrowser } from "./covering-browser";
 import { CrashScreen } from "./crash-screen";
 import { area, overlay, part } from "../../core/lazy-parts/lazy-parts";
@@ -38,12 +36,9 @@ import { useIsDockFull } from "./full-dock";
 import { Overlays } from "./overlays";
 import { Starting } from "./starting";
 import { Toasts } from "./toasts";
-import { PresenterMenu, TopBar } from "../menus/top-bar";
 import { UnresponsiveNote } from "./unresponsive-note";
 import { useKeys } from "./use-keys";
-import { FitButton, ViewBar, ViewMenu, ViewSwitch } from "./view-bar";
-import { ExportButton } from "./export-button";
-import { Health, StatusLine } from "../../views/status/health";
+import { StatusLine } from "../../views/status/health";
 import { AppView } from "./views";
 import { preloadSlideViews } from "../../views/current-view/current-view";
 import { EditedSlideFrame, SlideBody, SlideCode, SlideFrame } from "../../views/current-view/slide-parts";
@@ -87,12 +82,6 @@ const ChecklistPanel = lazyComponent(() =>
 const RestorePrompt = lazyComponent(() =>
   import("../../core/persistence/restore-prompt").then((m) => m.RestorePrompt),
 );
-/** The stage starts leading the class once this module has loaded. */
-const ClassButtons = lazyComponent(async () => {
-  const { beginLeading, ClassButtons } = await import("../../teach/classroom/class-buttons");
-  beginLeading();
-  return ClassButtons;
-});
 const loadInputLayers = () => preloadStage().then(() => import("./input-layers"));
 const InputLayers = preloadable<object>(async () => (await loadInputLayers()).InputLayers, null);
 const Dock = preloadable(async () => (await loadInputLayers()).Dock, null);
@@ -163,9 +152,6 @@ const NARROW = "(width < 1000px), (orientation: portrait)";
 /** An ordinary window at 400% zoom. No phone is this small. */
 const ENLARGED = "(width < 340px) and (height < 400px)";
 
-/** The top bar has no room for the views, so their tabs get a row. */
-const UPRIGHT_PHONE = "(width < 640px)";
-
 const MACHINES: View = { name: "machines" };
 
 /** Only these views can be shown while the cluster starts or is broken. */
@@ -207,6 +193,17 @@ const Notes = ({ offersRestore }: { readonly offersRestore: boolean }): ReactNod
     <WhenStatus status="running">
       <Staggered>{offersRestore && part(<RestorePrompt />)}</Staggered>
     </WhenStatus>
+  </>
+);
+
+const ClusterNotes = ({ children }: { readonly children: ReactNode }): ReactNode => (
+  <>
+    <WhenStatus status="broken">
+      <CrashScreen />
+    </WhenStatus>
+    {children}
+    <UnresponsiveNote />
+    <SeekProgress />
   </>
 );
 
@@ -297,21 +294,12 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
   const hasToastsBelow = useMedia(NARROW) || isDockFull;
   const hasCard = !small && hasStage && (!touring || isSlide) && WITH_SELECTION_CARD.has(view);
   const hasDock = useIsOpen("dock");
-  const hasPresenterMenu = present && !small && !embedded && top === undefined;
-  const hasTopBar = !present && !embedded;
   const showsDiagram = hasStage && isDiagram(view) && !touring && !isDockFull && !isBrowserInView;
-  const hasShareMenu = hasPresenterMenu || (hasTopBar && top === undefined);
-  const isUpright = useMedia(UPRIGHT_PHONE);
-  const hasTabRow = small && (isUpright || !hasTopBar || top !== undefined);
-  const hasViewMenu = !small && !hasTopBar;
-  // A diagram shows the status itself, and so does a phone's map.
-  const middle = showsDiagram
-    ? !hasTabRow && <ViewSwitch small={small} withExport={!hasShareMenu} />
-    : (!small || view === "list" || enlarged) && <Health />;
+  const bars = useBars({ top, aside, small, enlarged, showsDiagram });
+  const status = showsDiagram && !small && <StatusLine />;
   const hasDockCaption = hasStage && !small && !present && !isInside && !touring;
   const notes = <Notes offersRestore={!showsMoment} />;
   usePodFlight(!small);
-  const watched = useClasses(({ offer, console }) => offer !== null || console);
   return (
     <div
       className="flex h-full flex-col"
@@ -323,7 +311,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
       data-stage-hidden={view === "terminal" || undefined}
     >
       <SkipLink />
-      {hasTopBar && (top?.(middle) ?? <TopBar forcedList={enlarged} small={small} middle={middle} />)}
+      {bars.top}
       {showsMoment && part(<DeckBar>{part(<SlideButtons hasViews={isSlide && small} />)}</DeckBar>)}
       {isSlide && <PresentedSlide />}
       <div
@@ -356,27 +344,18 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
             data-shows-map={(hasStage && view === "machines") || undefined}
             data-panels={(hasPanels && isPanelOpen) || undefined}
           >
-            {showsDiagram && hasTabRow && !isSlide && <ViewBar withExport={!hasShareMenu} />}
+            {!isSlide && bars.tabRow}
             {!small && hasStage && view !== "what-if" && <Workloads isBesideLesson={taught} />}
             {showsResults ? (
               area(results)
             ) : hasBody ? (
               area(<SlideBody hasTitle={!present} hasControls isStacked={small} />)
             ) : (
-              <MainView
-                small={small}
-                isListForced={isListForced}
-                status={showsDiagram && !small && <StatusLine />}
-              />
+              <MainView small={small} isListForced={isListForced} status={status} />
             )}
             {hasPanels && <StagePanels />}
             {!hasBody && <Starting />}
-            <WhenStatus status="broken">
-              <CrashScreen />
-            </WhenStatus>
-            {!(hasDock && hasDockCaption) && notes}
-            <UnresponsiveNote />
-            <SeekProgress />
+            <ClusterNotes>{!(hasDock && hasDockCaption) && notes}</ClusterNotes>
             {browsing && isTight && overlay(<BrowserPanel />)}
             {touring && overlay(<Tour />)}
             {hasCard && <SelectionCard />}
@@ -391,14 +370,7 @@ export function App({ top, beside, aside, results }: AppProps): ReactNode {
         {editsDeck && overlay(<DeckPanel />)}
       </div>
       {!taught && hasToastsBelow && <Toasts />}
-      <TransportBar>
-        {(present || small) && !embedded && <ConnectMark />}
-        {aside ?? (watched && !embedded && part(<ClassButtons />))}
-        {!small && <FitButton />}
-        {hasViewMenu && <ViewMenu />}
-        {hasViewMenu && showsDiagram && !hasShareMenu && <ExportButton />}
-        {hasPresenterMenu && <PresenterMenu forcedList={enlarged} />}
-      </TransportBar>
+      {bars.bottom}
       <Overlays />
       {part(<InputLayers />)}
     </div>
