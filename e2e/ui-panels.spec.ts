@@ -52,12 +52,31 @@ async function closeEditor(page: Page): Promise<void> {
 
 const CLOSE = "button[aria-label^=Close]";
 
-// prettier-ignore
 const PANELS: Readonly<Record<string, Panel>> = {
-  browser: { shows: ".browser", open: choose("Open the browser"), close: click(".browser-bar > button"), excludes: ["whatIf"] },
-  whatIf: { shows: ".scenarios", open: press("q"), close: press("m"), excludes: ["inspector", "create", "editor"] },
-  inspector: { shows: "[data-inspector]", open: press("4", "i"), close: click(`[data-inspector] ${CLOSE}`), excludes: ["create"] },
-  legend: { shows: "[data-legend]", open: press("l"), close: click(`[data-legend] ${CLOSE}`), excludes: ["create"] },
+  browser: {
+    shows: ".browser",
+    open: choose("Open the browser"),
+    close: click(".browser-bar > button"),
+    excludes: ["whatIf"],
+  },
+  whatIf: {
+    shows: ".scenarios",
+    open: press("q"),
+    close: press("m"),
+    excludes: ["inspector", "create", "editor"],
+  },
+  inspector: {
+    shows: "[data-inspector]",
+    open: press("4", "i"),
+    close: click(`[data-inspector] ${CLOSE}`),
+    excludes: ["create"],
+  },
+  legend: {
+    shows: "[data-legend]",
+    open: press("l"),
+    close: click(`[data-legend] ${CLOSE}`),
+    excludes: ["create"],
+  },
   create: { shows: "[data-add=Deployment]", open: choose("Add an object"), close: click(`.panels ${CLOSE}`) },
   terminal: { shows: ".xterm", open: click("[data-dock=kubectl]"), close: closeDock, excludes: ["editor"] },
   editor: { shows: ".editor", open: openEditor, close: closeEditor },

@@ -74,7 +74,7 @@ export function TopBar({ forcedList, small, middle }: TopBarProps): ReactNode {
   return (
     <Bar className={BAR}>
       <div className={SIDE}>
-        <h1 className="mr-[0.5em] max-[640px]:mr-1 flex items-center gap-2 text-larger font-semibold max-[440px]:sr-only">
+        <h1 className="mr-2 max-sm:mr-1 flex items-center gap-2 text-larger font-semibold max-[440px]:sr-only">
           <Logo />
           <span className={isTwin ? "max-[1500px]:sr-only" : "max-[1200px]:sr-only"}>{text.appName}</span>
         </h1>

@@ -137,7 +137,10 @@ export function TransportBar({ children }: { readonly children?: ReactNode }): R
   return (
     <Bar
       as="footer"
-      className="transport min-h-[calc(3em+var(--transport-padding,10px))] border-t border-line max-sm:flex-wrap low:min-h-9"
+      className={clsx(
+        "transport min-h-[calc(3em+var(--transport-padding,10px))] low:min-h-9",
+        "border-t border-line max-sm:flex-wrap",
+      )}
       data-branched={hasBranches || undefined}
       aria-label={text.transport.label}
     >
