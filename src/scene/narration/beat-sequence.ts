@@ -6,6 +6,9 @@ import type { SceneDelta } from "../model/scene";
 import { beatHolds, type VisibleState } from "./beat-conditions";
 import type { Narrator } from "./beats";
 import { MAX_FACT_AGE } from "./caption-causes";
+import { Condenser, mergeSteps, type ShownKinds } from "./condenser";
+import { flightsOf } from "../flights/flights";
+import { isEnding } from "./pending-beats";
 import { closingBeat } from "./problem-beats";
 import { describesState, reconcileBeat } from "./reconcile-beat";
 import { userFailuresOf } from "./user-failures";
@@ -25,6 +28,9 @@ export class BeatSequence {
   #awaitsFirstBeat = false;
   /** Applies to the next frame only. */
   #skipsFalseBeat = false;
+
+  #condenser: Condenser | undefined;
+  #seen: VisibleState | undefined;
 
   constructor(cluster: Cluster, narrator: Narrator) {
     this.#cluster = cluster;
@@ -46,7 +52,14 @@ export class BeatSequence {
     return change;
   }
 
+  /** @param shown set in free play, which has shorter stories */
+  condense(shown: ShownKinds | undefined): void {
+    this.#condenser = shown && (this.#condenser ?? new Condenser(shown));
+    this.#narrator.repeatsSteps = shown !== undefined;
+  }
+
   onUserAction(): void {
+    this.#condenser?.onUserAction();
     this.#awaitsFirstBeat = true;
     this.#lapsed = null;
     // An action without a beat must not be followed at once by the closing beat of the previous story.
@@ -82,9 +95,34 @@ export class BeatSequence {
     if (!this.hasQueuedBeat) this.queueBeats();
     const next = this.#narrator.next();
     // `showWhilePaused` leaves its beat in the queue.
-    const beat = next === this.#beat ? this.#narrator.next() : next;
-    if (beat !== undefined) this.#show(beat);
+    const beat = next?.id === this.#beat?.id ? this.#narrator.next() : next;
+    if (beat !== undefined) this.#show(this.#paced(beat));
     return beat !== undefined;
+  }
+
+  #withFlights(beat: CaptionView): CaptionView {
+    // An ending sums up what the picture already shows.
+    const flights = isEnding(beat) ? [] : flightsOf(this.#cluster, beat);
+    return flights.length > 0 ? { ...beat, flights } : beat;
+  }
+
+  /** Prepares a beat for the stage. In free play, it may take the next one out of the queue. */
+  #paced(selected: CaptionView): CaptionView {
+    const beat = this.#withFlights(selected);
+    if (!this.#condenser) return beat;
+    const then = this.hasQueuedBeat ? this.#narrator.upcoming[0] : undefined;
+    const merged = then && mergeSteps(beat, this.#withFlights(then));
+    if (merged) this.#narrator.next();
+    return this.#condenser.pace(merged ?? beat, this.#narrator.upcoming[0], this.#seen);
+  }
+
+  /** Drops the beats that wait, and shows the newest of them. @returns whether there was one */
+  skipToNewest(): boolean {
+    const beat = this.#narrator.newest();
+    if (beat === undefined) return false;
+    this.#lastSelected = { beat, at: this.#cluster.kernel.now };
+    this.#show({ ...beat, isLate: true });
+    return true;
   }
 
   /**
@@ -96,7 +134,7 @@ export class BeatSequence {
     const first = this.#awaitsFirstBeat ? this.#narrator.upcoming[0] : undefined;
     if (first) {
       if (this.hasQueuedBeat) this.#narrator.next();
-      this.#show(first);
+      this.#show(this.#paced(first));
       this.#beatSince = first.until ?? first.at;
     }
     this.#skipsFalseBeat = this.#cluster.kernel.now > this.#beatSince + MAX_FACT_AGE;
@@ -151,9 +189,7 @@ export class BeatSequence {
   update(seen: VisibleState, newest: boolean): void {
     const isFalse = this.#skipsFalseBeat && !(this.#beat && beatHolds(this.#beat, seen));
     this.#skipsFalseBeat = false;
-    const beat = newest || isFalse ? this.#narrator.newest() : undefined;
-    if (beat === undefined) return this.#refreshBeat(seen);
-    this.#lastSelected = { beat, at: this.#cluster.kernel.now };
-    this.#show({ ...beat, isLate: true });
+    this.#seen = seen;
+    if (!((newest || isFalse) && this.skipToNewest())) this.#refreshBeat(seen);
   }
 }

@@ -230,11 +230,27 @@ const isSystemEnding = (caption: CaptionView): boolean =>
 const isDeletionByPod = ({ key, values }: CaptionView): boolean =>
   key === "pods-deleted" && !values.byController && values.by?.startsWith("system:serviceaccount:") === true;
 
+/** The steps of one pod. If repeats play quickly, a story has them for this many pods, and otherwise for one. */
+const POD_STEPS: ReadonlySet<CaptionKey> = new Set<CaptionKey>([
+  "replicaset-scaled",
+  "pods-created",
+  "pods-placed",
+  "pods-found",
+  "pods-ready",
+  "pods-deleted",
+  "endpoints-added",
+  "endpoints-removed",
+]);
+const MAX_PODS_IN_STORY = 4;
+
 /** Selects beats and queues them until they are narrated. */
 export class Narrator {
   /** The time of the last beat that was left out because its actor is not drawn. */
   omittedAt = 0;
-  readonly #narrated = new Set<string>();
+  /** The steps of further pods become beats too. */
+  repeatsSteps = false;
+  /** The number of beats in this story, by deduplication key. */
+  readonly #narrated = new Map<string, number>();
   /** Beats that are being collected, and may still merge. */
   #pending: PendingBeat[] = [];
   #queue: CaptionView[] = [];
@@ -297,10 +313,12 @@ export class Narrator {
       this.#narrated.delete(news);
       this.#lastEnding = undefined;
     }
-    if (this.#narrated.has(news) || this.#pending.some(({ heard }) => covers(heard, caption))) return;
+    const count = this.#narrated.get(news) ?? 0;
+    const limit = this.repeatsSteps && POD_STEPS.has(caption.key) ? MAX_PODS_IN_STORY : 1;
+    if (count >= limit || this.#pending.some(({ heard }) => covers(heard, caption))) return;
     // A story that continues needs a new closing beat.
     this.#narrated.delete("problem-remains ");
-    this.#narrated.add(news);
+    this.#narrated.set(news, count + 1);
     if (drawn && needsOtherPart(caption, drawn)) return void (this.omittedAt = caption.at);
     const also = SUPERSEDES[caption.key] ?? [];
     const others = this.#pending.filter(

@@ -5,6 +5,7 @@ import { panels } from "./panels";
 import { status } from "./status";
 import { selected } from "./selected";
 import { stage } from "./stage";
+import { tokens } from "./tokens";
 import { phoneMap } from "./phone-map";
 import { workloadBar } from "./workload-bar";
 import { mapPods } from "./map-pods";
@@ -14,6 +15,7 @@ export const text = {
   ...status,
   ...selected,
   ...stage,
+  ...tokens,
   ...phoneMap,
   ...workloadBar,
   ...mapPods,

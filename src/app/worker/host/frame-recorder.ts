@@ -2,6 +2,7 @@ import type { Cluster } from "../../../cluster/cluster";
 import { setupLengthOf } from "../../../cluster/commands";
 import { MS, SECOND, type Micros } from "../../../machine/kernel/time";
 import { updateArchive } from "../../../scene/inspection/archive";
+import type { ShownKinds } from "../../../scene/narration/condenser";
 import { SceneBuilder } from "../../../scene/scene-builder";
 import type { Outlook } from "../pace/director";
 import type { CaptionView, MessageView, Moment, Places, Scene, SceneDelta } from "../protocol/protocol";
@@ -85,7 +86,15 @@ export class FrameRecorder implements PlaybackObserver {
     this.#builder.drawn = drawn;
   }
 
-  setMode(mode: BeatMode): void {
+  /** Makes the next frame show the present, with the newest beat. */
+  skipToNewest(): void {
+    this.#builder.beats.skipToNewest();
+    this.#collector.windowEnd = undefined;
+  }
+
+  /** @param shown set in free play, whose queued beats are condensed */
+  setMode(mode: BeatMode, shown?: ShownKinds): void {
+    this.#builder.beats.condense(mode === "queued" ? shown : undefined);
     this.#mode = mode;
     if (this.hasKernelHook) this.#cluster.kernel.afterEvent = this.#collects ? this.afterEvent : undefined;
     if (!this.#collects) this.#collector.windowEnd = undefined;

@@ -19,6 +19,7 @@ function ticking(): { cluster: Cluster; ticks: () => number } {
 const SILENT: PlaybackObserver = {
   captureIfDue: () => undefined,
   changes: 0,
+  beat: null,
   windowEnd: undefined,
   hasBeats: false,
   showNextBeat: () => false,

@@ -1,6 +1,7 @@
 import type { Cluster } from "../../../cluster/cluster";
-import type { ClockOverride, Pace } from "../protocol/protocol";
+import type { CaptionView, ClockOverride, Pace } from "../protocol/protocol";
 import type { Micros } from "../../../machine/kernel/time";
+import { flightMs } from "../../../shared/contracts/flights";
 import { Director, type Outlook } from "../pace/director";
 import { Breakpoint } from "./breakpoint";
 
@@ -19,6 +20,8 @@ export interface PlaybackObserver {
   readonly windowEnd: Micros | undefined;
   /** True if a beat is being collected, or waits to be shown. */
   readonly hasBeats: boolean;
+  /** The beat that is on the stage. */
+  readonly beat: CaptionView | null;
   /** Shows the next beat. @returns whether there was one */
   showNextBeat(): boolean;
   outlook(): Outlook;
@@ -113,20 +116,25 @@ export class Pacer {
       if (observer.windowEnd !== undefined && kernel.now < windowEnd) return;
       kernel.runUntil(windowEnd);
     }
-    if (observer.showNextBeat()) this.holdBeat(kernel.now);
+    if (observer.showNextBeat()) this.holdBeat(kernel.now, observer.beat);
   }
 
   /**
    * Holds an action's first beat in a paused cluster, which has run on until the response. The stage keeps the beat's
    * scene if that was soon after it. A script reads the present, and so has no `respondedAt`.
    */
-  holdFirstBeat(beatEnd: Micros, respondedAt = Infinity): void {
-    this.holdBeat(respondedAt - beatEnd < MAX_RESPONSE_DELAY ? respondedAt : beatEnd);
+  holdFirstBeat(beat: CaptionView | null, respondedAt = Infinity): void {
+    const beatEnd = beat?.until ?? 0;
+    this.holdBeat(respondedAt - beatEnd < MAX_RESPONSE_DELAY ? respondedAt : beatEnd, beat);
   }
 
   /** Starts the reading time of a new beat. */
-  holdBeat(now: Micros): void {
-    this.director.hold(now);
+  holdBeat(now: Micros, beat: CaptionView | null): void {
+    this.director.hold(now, {
+      flightMs: flightMs(beat ?? {}),
+      fixedMs: beat?.holdMs,
+      isRepeat: beat?.repeat !== undefined,
+    });
     this.#debt = 0;
     this.#speed = 0;
   }

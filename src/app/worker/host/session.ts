@@ -67,6 +67,7 @@ export class Session {
   #resumesOnAction = false;
   #isByUser = false;
   #skipsBeats = false;
+  readonly #shownKinds = new Set<string>();
   /** A new cluster whose snapshot has not been sent to the page yet. */
   #arrival: NavigationResult | undefined;
   readonly #fastForward: FastForward;
@@ -264,6 +265,7 @@ export class Session {
     traces: () => this.#requireCluster().traces,
     rejection: ({ since }) => firstRejection(this.#requireCluster().kernel, since),
     shell: (request, reply) => {
+      if (request.isTyped && !this.pacer.override.ignoresReads) this.#catchUp();
       this.#terminals.run(this.#requireCluster(), request, reply);
       return DEFERRED;
     },
@@ -350,10 +352,19 @@ export class Session {
 
   /** Call before the cluster advances or a frame is built. */
   #updateBeatMode(): void {
-    const { playing, pace } = this.pacer;
+    const { playing, pace, override } = this.pacer;
     this.#skipsBeats = this.#fastForward.isSet || (this.#skipsBeats && !playing);
     const own = this.#skipsBeats || pace.mode !== "director" ? "newest" : "queued";
-    this.#recorder?.setMode(this.#classSync.isFollowing ? "mirrored" : own);
+    this.#recorder?.setMode(
+      this.#classSync.isFollowing ? "mirrored" : own,
+      override.condenses ? this.#shownKinds : undefined,
+    );
+  }
+
+  /** Brings the picture up to the cluster, whose state a command is about to print. */
+  #catchUp(): void {
+    this.pacer.director.setReadingTime(0);
+    this.#recorder?.skipToNewest();
   }
 
   /** Drops queued beats, and shows only the newest until the next action or `play`. */
@@ -368,7 +379,7 @@ export class Session {
     if (recorder === undefined) return undefined;
     this.#updateBeatMode();
     if (!this.pacer.playing && recorder.showWhilePaused())
-      this.pacer.holdFirstBeat(recorder.beat?.until ?? 0, this.#isByUser ? this.now : undefined);
+      this.pacer.holdFirstBeat(recorder.beat, this.#isByUser ? this.now : undefined);
     const clock = this.clockView();
     this.#publisher.publishBranches();
     if (this.#arrival !== undefined) {

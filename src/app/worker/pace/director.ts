@@ -15,11 +15,21 @@ export interface Outlook {
   readonly omittedAt?: number;
 }
 
+export interface Hold {
+  /** The time that the beat's tokens take, and a time that replaces the reading time (ms). */
+  readonly flightMs?: number;
+  readonly fixedMs?: number | undefined;
+  /** The story was explained before, so its waits are short too. */
+  readonly isRepeat?: boolean;
+}
+
 /** Limits on how long a beat is held, in wall time. */
 const MIN_BEAT_MS = 2500;
 const MAX_BEAT_MS = 12_000;
-/** Wall duration of a wait whose end is known. */
-const WAIT_MS = 2500;
+/** The effect of a beat is shown for at least this long after its last token. */
+const EFFECT_MS = 500;
+/** Wall duration of a wait whose end is known, also in a story that is repeated. */
+const WAIT_MS = { default: 2500, repeat: 500 };
 /**
  * Speed (virtual seconds per wall second) during a wait of unknown length: its initial value, doubling interval
  * (wall ms) and maximum.
@@ -42,6 +52,8 @@ export class Director {
   /** Required and elapsed hold time of the current beat, in wall milliseconds. */
   #holdMs = 0;
   #heldMs = 0;
+  #minHoldMs = MIN_BEAT_MS;
+  #isRepeat = false;
   /** Virtual time of the last beat, action or reset. */
   #quietSince = 0;
   /** Until this virtual time, the outlook may not reflect the last action. */
@@ -72,8 +84,10 @@ export class Director {
   }
 
   /** Starts holding a new beat. */
-  hold(now: number): void {
-    this.#holdMs = MIN_BEAT_MS;
+  hold(now: number, { flightMs = 0, fixedMs, isRepeat = false }: Hold = {}): void {
+    this.#minHoldMs = fixedMs ?? Math.max(MIN_BEAT_MS, flightMs + EFFECT_MS);
+    this.#isRepeat = isRepeat;
+    this.#holdMs = this.#minHoldMs;
     this.#heldMs = 0;
     this.#firstBeatDue = 0;
     this.#unsettledMs = 0;
@@ -83,7 +97,7 @@ export class Director {
 
   /** Sets the current beat's total hold time in wall milliseconds; 0 ends the hold. */
   setReadingTime(ms: number): void {
-    if (this.holding) this.#holdMs = ms === 0 ? 0 : Math.min(MAX_BEAT_MS, Math.max(MIN_BEAT_MS, ms));
+    if (this.holding) this.#holdMs = ms === 0 ? 0 : Math.min(MAX_BEAT_MS, Math.max(this.#minHoldMs, ms));
   }
 
   /** A user action ends the hold. */
@@ -121,7 +135,7 @@ export class Director {
       if (until !== this.#waitEnd) {
         this.#waitEnd = until;
         this.#waits++;
-        this.#rate = Math.max(1, (until - now) / 1000 / WAIT_MS);
+        this.#rate = Math.max(1, (until - now) / 1000 / WAIT_MS[this.#isRepeat ? "repeat" : "default"]);
       }
       return this.#waits > MAX_WAITS && !awaited ? 1 : this.#rate;
     }

@@ -92,6 +92,13 @@ export interface ClockOverride {
   readonly pace?: Pace;
   /** Stops time at automatic speed, as a beat does. */
   readonly held?: boolean;
+  /** No lesson, slide or tour sets the pace, so steps are merged, and repeated ones play quickly. */
+  readonly condenses?: boolean;
+}
+
+interface TypedLine {
+  /** The user reads the output beside the picture, which therefore first catches up with the cluster. */
+  readonly isTyped?: boolean;
 }
 
 /** The extent of a step: one kernel event, the next significant message, or the next decision (a caption). */
@@ -207,7 +214,7 @@ export type PageRequest =
   /** Returns the message of the first error response to an `http` command since this time. */
   | { readonly t: "rejection"; readonly since: number }
   /** Runs a command in a workstation terminal, and replies when it exits. Output arrives as `terminal` messages. */
-  | (Origin & WithFolders<Omit<Command & { type: "shell" }, "type" | "id" | "insteadOf">>)
+  | (Origin & TypedLine & WithFolders<Omit<Command & { type: "shell" }, "type" | "id" | "insteadOf">>)
   /** Sends Ctrl+C, text or the editor's content to a running command. */
   | (Origin & { readonly t: "shell-input"; readonly id: string; readonly input: ShellInput })
   | CompletionRequest

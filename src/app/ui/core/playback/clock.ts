@@ -19,6 +19,7 @@ function overrideOf(requests: readonly ClockOverride[]): ClockOverride {
     ...(playing.length > 0 && { playing: playing.every(Boolean) }),
     ...(pace && { pace }),
     ...(requests.some(({ held }) => held) && { held: true }),
+    ...(requests.some(({ condenses }) => condenses) && { condenses: true }),
   };
 }
 

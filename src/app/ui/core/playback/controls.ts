@@ -1,5 +1,6 @@
 /** The user's lasting choices for the clock. A feature that needs it only for a while uses `claimClock`. */
 import type { Pace, PageRequest, StepKind } from "../../../worker/protocol/protocol";
+import { freezeFlight } from "../scene/flight";
 import { send } from "../session/session-transport";
 import { overruleClaims } from "./clock";
 
@@ -7,12 +8,14 @@ type OptionsOf<T extends PageRequest["t"]> = Omit<Extract<PageRequest, { t: T }>
 
 export function play(): Promise<unknown> {
   overruleClaims({ playing: true });
+  freezeFlight(false);
   return send({ t: "play" });
 }
 
-/** With `keepsBeat`, a caption that is being read keeps its scene. Otherwise the stage shows the cluster's present. */
+/** With `keepsBeat`, a caption that is being read keeps its scene and its tokens. Otherwise the stage shows the cluster's present. */
 export function pause(options?: OptionsOf<"pause">): Promise<unknown> {
   overruleClaims({ playing: false });
+  if (options?.keepsBeat) freezeFlight(true);
   return send({ t: "pause", ...options });
 }
 

@@ -3,11 +3,11 @@ import { createStore } from "zustand/vanilla";
 import { formatCaption, formatCaptionLine, type CaptionText } from "../../../i18n/captions";
 import { withShortNames } from "../../../i18n/short-names";
 import type { CaptionView, MarkView } from "../../../worker/protocol/protocol";
-import { beatStepped, currentScene, useCluster, type ClusterState } from "../scene/cluster-store";
+import { beatStepped, currentScene, sceneOf, useCluster, type ClusterState } from "../scene/cluster-store";
 import { disclosedCaption } from "../scene/concealed-links";
 import { currentRecording } from "../scene/displayed-scene";
 import { claimClock } from "./clock";
-import { holdBeat, lookAt, returnToPresent } from "./time-navigation";
+import { holdBeat, lookAt, returnToPresent, toggleRecordingPlayback } from "./time-navigation";
 import type { Step, Track } from "./tracks";
 
 /** A caption as it is displayed, with short machine names. */
@@ -37,6 +37,12 @@ export function storyOf({ clock, looking, folded }: ClusterState): Story {
   return { action, beats, index, isOpen: !next && !clock.storyOver };
 }
 
+/** True while a story that was explained before plays without captions. Its last beat has one, and so has any at rest. */
+export function isQuick(state: ClusterState): boolean {
+  const { looking, clock } = state;
+  return sceneOf(state)?.beat?.repeat !== undefined && !looking && clock.playing && !clock.storyOver;
+}
+
 const newestBeat = (): CaptionView | null | undefined => currentRecording()?.head.scene.beat;
 
 /** Shows a recorded beat. The one that the cluster waits at is the present. */
@@ -46,6 +52,16 @@ export function showBeat(beat: CaptionView | undefined): void {
   beatStepped();
   if (useCluster.getState().clock.pausedAtBeat && beat.id === newestBeat()?.id) returnToPresent();
   else lookAt(recording.instantOfBeat(beat), beat);
+}
+
+/** Plays the displayed action again, with all its captions. */
+export function replayStory(): void {
+  const { action } = storyOf(useCluster.getState());
+  const recording = currentRecording();
+  if (!action || !recording) return;
+  beatStepped();
+  lookAt(recording.before(action), null);
+  toggleRecordingPlayback();
 }
 
 /** Set from a press until the next beat has been simulated. */

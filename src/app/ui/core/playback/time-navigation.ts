@@ -2,6 +2,7 @@
  * Navigation through time. Viewing the past only shows the recording, while the cluster is paused. Acting there
  * rewinds the cluster to that instant, and keeps the later history as a branch.
  */
+import { flightMs } from "../../../../shared/contracts/flights";
 import { SeekCancelledError } from "../../../worker/client/client";
 import { Director } from "../../../worker/pace/director";
 import type { CaptionView, HistoryEntry, Pace } from "../../../worker/protocol/protocol";
@@ -26,7 +27,8 @@ import {
   showInstant,
   showPresent,
 } from "../scene/displayed-scene";
-import type { Instant } from "../scene/recording";
+import { finishFlight, freezeFlight } from "../scene/flight";
+import type { Instant, Recording } from "../scene/recording";
 import { openLayer } from "../navigation/navigation";
 import { flushHeldAction } from "../session/startup-progress";
 import { sendToWorker } from "../session/worker-connection";
@@ -40,6 +42,8 @@ const MAX_SPEED = 1000;
 
 let playbackTimer: ReturnType<typeof setTimeout> | undefined;
 const director = new Director();
+/** The last beat that playback of the recording has shown. */
+let playedBeat: CaptionView | undefined;
 
 /** Debounces moving the standby cluster to the viewed instant, because a standby cannot run backwards. */
 const REST_MS = 150;
@@ -65,6 +69,7 @@ export function lookAt(instant: Instant, beat?: CaptionView | null): void {
   // A pending seek or a lesson's setup takes precedence.
   if (!recording || rewinding > 0 || actionLock()) return;
   stopPlayback();
+  playedBeat = undefined;
   const found = recording.find(instant);
   const isLatest = beat === undefined && found.time >= recording.end.time && found.done >= recording.end.done;
   if (pinned ? found.time >= pinned.time : isLatest) {
@@ -155,8 +160,10 @@ export function toggleRecordingPlayback(): void {
   pastPlaybackToggled(looking);
   if (!clock.led)
     sendToWorker(looking.playing ? { t: "pause", keepsBeat: true } : { t: "play" }).catch(() => undefined);
+  freezeFlight(looking.playing);
   if (looking.playing) return stopPlayback();
-  director.reset(looking.time);
+  if (playedBeat?.id !== folded.scene.beat?.id) playedBeat = undefined;
+  if (!playedBeat) director.reset(looking.time);
   let last = performance.now();
   const step = (): void => {
     const now = performance.now();
@@ -175,31 +182,49 @@ function advancePlayback(wallMs: number): boolean {
   const directed = clock.pace.mode === "director";
   if (directed) director.elapse(wallMs);
   if (directed && director.holding) return true;
-  const speed = speedOf(clock.pace, looking.time);
+  const next = directed ? nextBeat(recording, looking) : undefined;
+  const speed = speedOf(clock.pace, looking.time, next);
   const until = looking.time + speed * wallMs * 1000;
+  finishFlight();
+  const instant = next && until >= (next.flights?.[0]?.from ?? next.at) && recording.instantOfBeat(next);
+  if (next && instant && instant.time <= (pinned ?? recording.end).time) {
+    // A beat that was played quickly, or held briefly, gets its whole time here.
+    const { repeat: _repeat, holdMs: _holdMs, ...beat } = next;
+    playedBeat = beat;
+    director.hold(instant.time, { flightMs: flightMs(beat) });
+    showInstant(instant, { ...instant, playing: true, speed: 0 }, beat);
+    return true;
+  }
   if (until >= (pinned ?? recording.end).time) {
     returnToPresent();
     return false;
   }
-  let moments = recording.between(looking, until);
-  // Pause at a new beat so that it can be read.
-  const known = folded.scene.beat?.id;
-  const beatIndex = directed ? moments.findIndex(({ delta: { beat } }) => beat && beat.id !== known) : -1;
-  if (beatIndex >= 0) moments = moments.slice(0, beatIndex + 1);
-  const time = beatIndex >= 0 ? (moments.at(-1)?.delta.time ?? until) : until;
-  if (beatIndex >= 0) director.hold(time);
-  applyRecordedMoments(folded, moments, {
-    time,
-    done: moments.at(-1)?.done ?? looking.done,
+  // A beat is recorded when it was shown, which is later than what it is about.
+  const moments = recording.between(looking, until).map((moment) => {
+    const { beat, ...delta } = moment.delta;
+    return directed && beat ? { ...moment, delta } : moment;
+  });
+  const done = moments.at(-1)?.done ?? looking.done;
+  applyRecordedMoments(useCluster.getState().folded ?? folded, moments, {
+    time: until,
+    done,
     playing: true,
     speed,
   });
   return true;
 }
 
-function speedOf(pace: Pace, time: number): number {
+function nextBeat(recording: Recording, from: Instant): CaptionView | undefined {
+  const beats = recording.beatsOf();
+  if (playedBeat) return beats[beats.findLastIndex(({ id }) => id === playedBeat?.id) + 1];
+  return beats.find((beat) => {
+    const { time, done } = (beat.until ?? beat.at) < from.time ? from : recording.instantOfBeat(beat);
+    return time > from.time || (time === from.time && done > from.done);
+  });
+}
+
+function speedOf(pace: Pace, time: number, next: CaptionView | undefined): number {
   if (pace.mode !== "director") return pace.mode === "max" ? MAX_SPEED : pace.speed;
-  const next = useCluster.getState().story.find(({ at, weight }) => weight > 0 && at > time);
   return director.speed(time, { until: next?.at, unsettled: false });
 }
 

@@ -3,6 +3,7 @@ import { createStore } from "zustand/vanilla";
 import type { CaptionText } from "../../../i18n/captions";
 import { isPodOpen } from "../navigation/inside";
 import { getLayer, isLayerOpen } from "../navigation/navigation";
+import { asForwardPress, finishFlight } from "../scene/flight";
 import { storyTrack } from "./story";
 import { createTaskQueue } from "../scheduling/task-queue";
 import { trackWork } from "../scheduling/pending-work";
@@ -105,8 +106,7 @@ function stepOnceLoaded(level: Level, by: 1 | -1): true {
   return true;
 }
 
-/** Shows the next or previous step. @returns the level that took the press */
-export const step = (by: 1 | -1): Level | undefined =>
+const press = (by: 1 | -1): Level | undefined =>
   LEVELS.find((level) => {
     const track = trackAt(level);
     if (!track) return isExpected(level) && stepOnceLoaded(level, by);
@@ -114,3 +114,9 @@ export const step = (by: 1 | -1): Level | undefined =>
     track.show(track.index + by);
     return true;
   });
+
+/** Shows the next or previous step. @returns the level that took the press */
+export function step(by: 1 | -1): Level | undefined {
+  finishFlight();
+  return by > 0 ? asForwardPress(() => press(by)) : press(by);
+}

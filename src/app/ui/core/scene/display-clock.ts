@@ -10,9 +10,6 @@ import type { ClockView } from "../../../worker/protocol/protocol";
 const MAX_GLIDE_MS = 120;
 /** Duration of a step while paused, long enough to follow by eye. */
 const STEP_GLIDE_MS = 260;
-/** The lead-up to a beat is shown in slow motion: its virtual length (µs) and wall duration (ms). */
-const LEAD_UP = 8000;
-const LEAD_UP_MS = 1600;
 /** Weight of the newest interval in the running mean of frame intervals. */
 const SMOOTHING = 0.2;
 
@@ -23,8 +20,6 @@ export interface DisplayClock {
   readonly reset: (clock: Pick<ClockView, "time">, now: number) => void;
   /** Records a frame that arrived at wall time `now` (ms). */
   readonly frame: (clock: ClockState, now: number) => void;
-  /** Approaches a beat's time in slow motion, and stops there. */
-  readonly lead: (to: number, now: number) => void;
   /** Virtual time (µs) to show at wall time `now` (ms). */
   readonly timeAt: (now: number) => number;
   /** True if the displayed time will still change without another frame. */
@@ -52,13 +47,6 @@ export function createDisplayClock(): DisplayClock {
       toTime = clock.time;
       fromWall = now;
       glide = 0;
-      lastFrame = -Infinity;
-    },
-    lead(to, now) {
-      fromTime = Math.min(to, Math.max(timeAt(now), to - LEAD_UP));
-      toTime = to;
-      fromWall = now;
-      glide = LEAD_UP_MS;
       lastFrame = -Infinity;
     },
     frame(clock, now) {

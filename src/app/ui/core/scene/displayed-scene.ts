@@ -21,6 +21,7 @@ import {
 import type { PastView } from "./cluster-store";
 import type { IndexedScene, MutableScene } from "./indexed-scene";
 import { applyDelta, fromSnapshot, reuseEqualLists } from "./indexed-scene";
+import { beginBeat, cancelFlight } from "./flight";
 import { addMessages, clearMessages } from "./messages";
 import { beginRecording, recordingFrom } from "./begin-recording";
 import type { Instant, Recording } from "./recording";
@@ -126,6 +127,7 @@ export function onSnapshot(snapshot: Snapshot): void {
 
 function showSnapshot(snapshot: Snapshot, recording: Recording): void {
   skippedSnapshot = undefined;
+  cancelFlight();
   reuseEqualLists(recording.head, listsOf(useCluster.getState()));
   clearMessages();
   displayClock.reset(snapshot.clock, performance.now());
@@ -157,7 +159,8 @@ export function onFrame({ delta, clock, messages, passed }: Frame): void {
   const { pinned } = useCluster.getState();
   if (pinned?.cluster === "reached" && clock.marks.some(({ done, isRead }) => done >= pinned.done && !isRead))
     releasePin();
-  if (clock.aheadOfBeat) freezeStage(recording);
+  // A beat's tokens start from the displayed scene, which the new moments must not change.
+  if (clock.aheadOfBeat || delta.beat?.flights) freezeStage(recording);
   for (const moment of passed ?? []) record(recording, moment);
   record(recording, { done: clock.done, delta, messages });
   const { folded, rewinding, looking } = useCluster.getState();
@@ -165,11 +168,18 @@ export function onFrame({ delta, clock, messages, passed }: Frame): void {
   if (rewinding > 0) return;
   const held = isHeld({ clock, looking: null });
   if (looking || clock.aheadOfBeat || (held && !delta.beat)) return frameReceived(clock, storyOf(recording));
-  const shown = held && delta.beat ? sceneAtBeat(recording, delta.beat) : recording.head;
+  const beat = held ? delta.beat : undefined;
+  if (!beat) cancelFlight();
+  const shown = beat ? beginBeat(recording, sceneAtBeat(recording, beat), true) : recording.head;
   if (shown !== folded) reuseEqualLists(shown, listsOf(useCluster.getState()));
-  if (held && delta.beat) displayClock.lead(delta.beat.at, performance.now());
-  else displayClock.frame(clock, performance.now());
-  addMessages(messages);
+  if (beat) {
+    // The beat's tokens stand for its messages.
+    clearMessages();
+    displayClock.reset({ time: beat.until ?? beat.at }, performance.now());
+  } else {
+    displayClock.frame(clock, performance.now());
+    addMessages(messages);
+  }
   frameReceived(clock, storyOf(recording), shown);
   if (messages.length > 0 || !clock.playing) requestPaint();
   else requestSlowPaint();
@@ -199,12 +209,13 @@ export function onBranches(branches: BranchesView): void {
 export function showInstant(instant: Instant, looking: PastView | null, beat?: CaptionView | null): void {
   const recording = currentRecording();
   if (!recording) return;
-  const { folded, messages } = recording.at(instant);
-  if (beat !== undefined) folded.scene.beat = beat;
+  const { folded: last, messages } = recording.at(instant);
+  if (beat !== undefined) last.scene.beat = beat;
+  const folded = beginBeat(recording, last, looking?.playing);
   reuseEqualLists(folded, listsOf(useCluster.getState()));
   clearMessages();
   displayClock.reset(instant, performance.now());
-  addMessages(messages);
+  if (!beat) addMessages(messages);
   instantShown(folded, looking);
   requestPaint();
 }
@@ -216,7 +227,9 @@ export function showPresent(): void {
   clearMessages();
   const { clock } = useCluster.getState();
   const { beat } = recording.head.scene;
-  const shown = beat && clock.pausedAtBeat ? sceneAtBeat(recording, beat) : recording.head;
+  const isAtBeat = beat && clock.pausedAtBeat;
+  if (!isAtBeat) cancelFlight();
+  const shown = isAtBeat ? beginBeat(recording, sceneAtBeat(recording, beat)) : recording.head;
   displayClock.reset({ time: shown.scene.time }, performance.now());
   instantShown(shown, null);
   requestPaint();
@@ -228,6 +241,7 @@ export function applyRecordedMoments(
   moments: readonly Moment[],
   looking: PastView,
 ): void {
+  cancelFlight();
   for (const { delta, messages } of moments) {
     applyDelta(folded, delta);
     addMessages(messages);

@@ -1,4 +1,5 @@
 /** Lists and shows the steps of the open moment, for the page and the export's frame. Import this lazily. */
+import { asForwardPress } from "../scene/flight";
 import { labIdsIn } from "../../../../shared/contracts/assignment";
 import {
   linkedHomework,
@@ -292,7 +293,9 @@ export function showMomentStep(
   if (!shown) return;
   if (moment.plays) {
     beatStepped();
-    pinPresent(shown.instant, shown.beat);
+    const pin = (): void => pinPresent(shown.instant, shown.beat);
+    if (current?.moment === moment && current.step === steps[step - 1]) asForwardPress(pin);
+    else pin();
     showView(shown.view);
   } else {
     showMomentView(moment);

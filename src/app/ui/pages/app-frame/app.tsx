@@ -13,6 +13,7 @@ import { SlideWorkload, WorkloadBar } from "../../views/workload-cards/workload-
 import { usePodFlight } from "../../views/machines/pods/use-pod-flight";
 import { KeyHint } from "../../views/selection/key-hint";
 import { SelectionCard } from "../../views/selection/selection-card";
+import { useFreePlay } from "./use-free-play";
 import { useSlide } from "../../core/session/slide";
 import { useCluster, type ClusterState } from "../../core/scene/cluster-store";
 import { openLayer, useIsOpen, useLayer, useNavigation, useViewName } from "../../core/navigation/navigation";
@@ -110,6 +111,7 @@ function usePageListeners(): void {
   useKeys();
   useEffect(installAddressSync, []);
   useEffect(installBackNavigation, []);
+  useFreePlay();
   useDivergenceToast();
 }
 

@@ -25,6 +25,7 @@ import { deck } from "../menus/deck-action";
 import { toPublicBranches, type PublicBranches } from "./public-branches";
 import type { RequestTrace, TraceRequest } from "../../../../shared/contracts/request-trace";
 import { choosePace, pause, play, runToNext, runToTime } from "../../core/playback/controls";
+import { finishFlight } from "../../core/scene/flight";
 import { topTrack } from "../../core/playback/tracks";
 import { shortCaption } from "../../core/playback/story";
 import { isFullyRendered } from "../../core/components/pending-parts";
@@ -208,7 +209,7 @@ export const automation: Kubarium = {
   scene,
   run: (command) => send({ t: "command", command }, "script"),
   runUntil,
-  pause: () => pause(),
+  pause: () => pause({ keepsBeat: true }),
   resume() {
     returnToPresent();
     return play();
@@ -238,6 +239,7 @@ export const automation: Kubarium = {
     if (!Number.isInteger(index) || !steps[index])
       throw new Error(`there is no step ${index}: steps() lists ${steps.length}, counted from 0`);
     await show(index);
+    finishFlight();
   },
   deck,
   files: {

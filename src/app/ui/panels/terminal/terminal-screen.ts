@@ -173,6 +173,7 @@ function newConsole(
         const isOnSlide = useSlide.getState().slide !== null;
         const request = {
           t: "shell",
+          isTyped: true,
           session: SESSION,
           line,
           width,

@@ -1,4 +1,5 @@
 /** Keeps one cluster in sync across pages: the leader publishes its history, and followers replay it. */
+import { asForwardPress } from "../../core/scene/flight";
 import { create } from "zustand";
 import type { ClassEntry, ClusterEntry, Projection } from "../../../class/entry";
 import { LOG_FORMAT, RECORDING_LIMITS } from "../../../class/entry";
@@ -244,7 +245,9 @@ async function catchUp(): Promise<void> {
       // A follower sees nothing later than the leader shows, such as the answer to a slide's question.
       if (!shown) unpinPresent();
       else if (useCluster.getState().clock.led)
-        pinPresent({ time: shown.time, done: shown.done ?? Infinity }, shown.beat ?? null);
+        asForwardPress(() =>
+          pinPresent({ time: shown.time, done: shown.done ?? Infinity }, shown.beat ?? null),
+        );
     } catch (error) {
       useLockstep.setState({ error: error instanceof Error ? error.message : String(error) });
     }

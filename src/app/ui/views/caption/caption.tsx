@@ -6,15 +6,25 @@ import { useStore } from "zustand";
 import { useShallow } from "zustand/shallow";
 import { readingTime } from "../../core/components/reading-time";
 import type { CaptionText } from "../../../i18n/captions";
-import { isHeld, sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { isHeld, sceneOf, useCluster, type ClusterState } from "../../core/scene/cluster-store";
 import { useConcealsLinks } from "../../core/scene/concealed-links";
 import { useIsOpen } from "../../core/navigation/navigation";
 import { holdBeat } from "../../core/playback/time-navigation";
 import type { CaptionView } from "../../../worker/protocol/protocol";
+import { text } from "../../../i18n/text";
+import { Button } from "../../core/components/button";
 import { Welcome } from "./greeting";
 import { FittedLines } from "../shared/fitted-lines";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
-import { awaitedBeat, captionLineOf, captionTextOf, storyOf, storyTrack } from "../../core/playback/story";
+import {
+  awaitedBeat,
+  captionLineOf,
+  captionTextOf,
+  isQuick,
+  replayStory,
+  storyOf,
+  storyTrack,
+} from "../../core/playback/story";
 import { StepDots } from "../../core/components/step-dots";
 import { captionParts } from "../../core/components/caption-parts";
 import { TrackedSuspense } from "../../core/components/pending-parts";
@@ -88,10 +98,12 @@ interface BeatProps {
   readonly onExplain: (explanation: Explanation | null) => void;
 }
 
+const isHeldInPast = ({ looking }: ClusterState): boolean => looking?.playing === true && looking.speed === 0;
+
 function Beat({ beat, explanation, onExplain }: BeatProps): ReactNode {
   const line = captionLineOf(beat);
-  const held = useCluster((state) => isHeld(state) && state.clock.playing);
-  const ms = readingTime(line);
+  const held = useCluster((state) => (isHeld(state) && state.clock.playing) || isHeldInPast(state));
+  const ms = beat.holdMs ?? readingTime(line);
   useEffect(() => {
     if (held) holdBeat(beat.id, explanation ? EXPLANATION_HOLD_MS : ms);
   }, [held, beat.id, ms, explanation]);
@@ -141,6 +153,20 @@ function Beat({ beat, explanation, onExplain }: BeatProps): ReactNode {
   );
 }
 
+/** Shows once a beat of the story was played without its caption. */
+function ReplayButton(): ReactNode {
+  const isOffered = useCluster(
+    (state) => !state.looking && !state.clock.led && storyOf(state).beats.some(({ repeat }) => repeat),
+  );
+  return (
+    isOffered && (
+      <Button data-action="explain-again" onClick={replayStory}>
+        {text.tokens.replay}
+      </Button>
+    )
+  );
+}
+
 function StoryDots(): ReactNode {
   const position = useCluster(
     useShallow((state) => {
@@ -184,7 +210,8 @@ export function Caption(): ReactNode {
   const beat = pin?.beat ?? now;
   // The text depends on it.
   useConcealsLinks();
-  const spoken = beat && captionLineOf(beat);
+  const isSilent = useCluster(isQuick) && !pin;
+  const spoken = beat && !isSilent && captionLineOf(beat);
   // The tour narrates in this space.
   if (useIsOpen("tour")) return <div className="caption" />;
   return (
@@ -192,8 +219,10 @@ export function Caption(): ReactNode {
       <div aria-live="polite" aria-atomic="true" className="sr-only">
         {spoken && `${spoken.sentence} ${spoken.more}`}
       </div>
-      <div className="caption" data-caption={beat?.key ?? ""}>
-        {beat ? (
+      <div className="caption" data-caption={isSilent ? "" : (beat?.key ?? "")}>
+        {isSilent ? (
+          <p className="flex-1 text-smallest text-mut">{text.tokens.asBefore}</p>
+        ) : beat ? (
           <Beat
             beat={beat}
             explanation={pin?.explanation ?? null}
@@ -202,6 +231,7 @@ export function Caption(): ReactNode {
         ) : (
           <Welcome />
         )}
+        {beat && <ReplayButton />}
         {beat && <StoryDots />}
       </div>
     </>

@@ -3,6 +3,7 @@ import { useEffect, useMemo } from "react";
 import type { RefObject } from "react";
 import { useAllMounted } from "../../core/components/staggered";
 import { sceneOf, useCluster } from "../../core/scene/cluster-store";
+import { useFlight, type FlightPosition } from "../../core/scene/flight";
 import { useNavigation } from "../../core/navigation/navigation";
 import { useUi } from "../../core/settings/ui-store";
 import { beatShown } from "./beat-shown";
@@ -59,14 +60,20 @@ function usePolicyMarks(): string {
   });
 }
 
+/** The senders of a flight so far. A receiver lights up once its token has arrived and it sends in turn. */
+const sendersOf = ({ beat, flight, stage }: FlightPosition): string[] =>
+  (beat.flights?.[flight]?.stages ?? []).slice(0, stage + 1).flatMap((legs) => legs.map(({ from }) => from));
+
 /** Priority: a requested explanation, then the beat, then the selection. */
 export function useHighlight(): StageHighlight | null {
   const explained = useUi((state) => state.explained);
   const beat = useCluster(beatShown);
+  const position = useFlight((state) => state.position);
   return useMemo((): StageHighlight | null => {
+    if (position) return { captions: [{ about: sendersOf(position) }], first: undefined };
     if (explained && explained.captions.length > 0) return explained;
     return beat && { captions: [beat], first: undefined };
-  }, [explained, beat]);
+  }, [explained, beat, position]);
 }
 
 /** Applies the highlight to a stage, and again whenever the graph's `nodes` change. */

@@ -3,10 +3,24 @@ import { use, type ReactNode } from "react";
 import { text } from "../../../../i18n/text";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { useHidesMasters } from "../../../core/settings/map-details";
+import { useFlight } from "../../../core/scene/flight";
+import { beatShown } from "../../selection/beat-shown";
+import type { Meter } from "../../shared/masters/model";
 import { QuorumMeter } from "../../shared/masters/meter";
 import { useVoterCount } from "../../shared/quorum";
 import { useTruth } from "../../shared/use-scene";
 import { MastersContext } from "./masters-context";
+
+/** The members that have the user's write, while its beat is shown: the leader, and those that a copy has reached. */
+function useCopies(): number | undefined {
+  const beat = useCluster(beatShown);
+  const position = useFlight((state) => state.position);
+  const [flight] = beat?.repeat ? [] : (beat?.flights ?? []);
+  const stage = flight?.stages.findIndex(([leg]) => leg?.kind === "copy" && leg.label) ?? -1;
+  if (!flight || stage < 0) return undefined;
+  if (position?.flight === 0 && position.stage <= stage) return Number(position.stage === stage);
+  return 1 + (flight.stages[stage] ?? []).filter(({ isLost }) => !isLost).length;
+}
 
 export function Quorum(): ReactNode {
   const voters = useVoterCount();
@@ -16,7 +30,17 @@ export function Quorum(): ReactNode {
   });
   const isHidden = useHidesMasters();
   const truth = useTruth();
-  const meter = use(MastersContext)?.meter;
+  const members = use(MastersContext)?.meter;
+  const copies = useCopies();
+  const meter: Meter | undefined =
+    members?.counts === "members" && copies !== undefined
+      ? {
+          ...members,
+          counts: "replicas",
+          have: Math.min(copies, members.total),
+          result: copies < members.need ? "pending" : "accepted",
+        }
+      : members;
   if (voters === 0 || (isHidden && !(truth && remaining !== undefined))) return null;
   if (meter)
     return (

@@ -8,7 +8,7 @@ import { causalPathOf } from "./causal-path";
 
 const layout = testStageGeometry();
 
-it("draws one line per actor, and each number once", () => {
+it("draws one line per actor", () => {
   const ways = [1, 2, 3].map((n) => [`worker-${n}/kubelet`, "master-1/kube-apiserver"]);
   const drawn = (count: number): ReturnType<typeof causalPathOf> => {
     const caption = { key: "pods-found", values: { pods: [], nodes: [] }, about: [] } as const;
@@ -25,7 +25,7 @@ it("draws one line per actor, and each number once", () => {
   const both = drawn(2);
   expect(both.paths).toHaveLength(2);
   expect(both.paths[0]).toEqual(drawn(1).paths[0]);
-  expect(both.hops.map(({ number }) => number)).toEqual([1]);
+  expect(both.hops).toEqual([]);
 });
 
 const SERVER = "master-1/kube-apiserver";
@@ -38,15 +38,14 @@ function touches(point: Point | undefined, process: string): boolean {
 }
 
 it.each(["master-1/kube-scheduler", "master-1/kube-controller-manager", "worker-2/kubelet"])(
-  "numbers the watch of %s, and draws it beside the write",
+  "draws the watch of %s beside the write",
   (to) => {
     const drawn = (more: object) =>
       causalPathOf(layout, { captions: [{ about: [], path: [to, SERVER], ...more }], first: undefined });
-    const { watches: [dotted = []] = [], hops, paths } = drawn({ watch: watchOf(to) });
+    const { watches: [dotted = []] = [], paths } = drawn({ watch: watchOf(to) });
     expect([touches(dotted[0], SERVER), touches(dotted.at(-1), to)]).toEqual([true, true]);
     expect(dotted.filter((point) => paths.flat().some((other) => other.join() === point.join()))).toEqual([]);
-    expect(hops.map(({ number }) => number)).toEqual([1, 2]);
-    expect(drawn({})).toMatchObject({ watches: [], paths, hops: [{ number: 1 }] });
+    expect(drawn({})).toMatchObject({ watches: [], paths });
   },
 );
 

@@ -1,4 +1,4 @@
-/** Numbered arrows on the map's lines: for the watch and the writes of one decision, or for a chain of causes. */
+/** Arrows on the map's lines: for the watch and the writes of one decision, or for a chain of causes. */
 import { runsWorkloads } from "../../../../../shared/contracts/machine-roles";
 import { watchesOf } from "../../../../../shared/contracts/actors";
 import { firstPart } from "../../../../../shared/text/path";
@@ -21,7 +21,10 @@ const MAX_ENDS = 4;
 type Arrow = readonly Point[];
 
 export interface CausalPath {
+  /** The numbers of a chain's actors. */
   readonly hops: readonly Hop[];
+  /** The place of the sign for a rejected request. */
+  readonly stop?: Hop | undefined;
   readonly paths: readonly Arrow[];
   /** The watch events that precede the paths. */
   readonly watches?: readonly Arrow[];
@@ -76,20 +79,18 @@ const shiftedLeft = (points: Arrow): Arrow =>
 /** The distance of a disc from its arrow. */
 const DISC_GAP = 3;
 
-/** Beside the longest segment. Arrows in opposite directions thus have their discs on opposite sides. */
-function besideArrow(points: Arrow, number: number, offset: number): Hop {
+/** Beside the longest segment. */
+function besideArrow(points: Arrow, offset: number): Hop {
   const segments = points.slice(1).map((to, at): [Point, Point] => [points[at] ?? to, to]);
   const lengthOf = ([[x0, y0], [x, y]]: [Point, Point]): number => Math.hypot(x - x0, y - y0);
   const [from, to] = segments.reduce((longest, one) => (lengthOf(one) > lengthOf(longest) ? one : longest));
   const [dx, dy] = leftOf(from, to);
-  return { number, x: (from[0] + to[0]) / 2 + dx * offset, y: (from[1] + to[1]) / 2 + dy * offset };
+  return { number: 0, x: (from[0] + to[0]) / 2 + dx * offset, y: (from[1] + to[1]) / 2 + dy * offset };
 }
 
 interface Arrows {
   readonly watches: readonly Arrow[];
   readonly paths: readonly Arrow[];
-  /** Those of the first actor, in order. */
-  readonly numbered: readonly Arrow[];
 }
 
 /**
@@ -112,17 +113,11 @@ function arrowsOf(layout: StageGeometry, beat: Highlighted): Arrows {
     const hasRoom = [from, to].every(
       (end) => layout.plans.get(cardOf(layout, firstPart(end)))?.form !== "signs",
     );
-    return arrow(from, to).map((points) => ({
-      to,
-      points: isAnswered && hasRoom ? shiftedLeft(points) : points,
-    }));
+    return arrow(from, to).map((points) => (isAnswered && hasRoom ? shiftedLeft(points) : points));
   });
-  const first = ways.find(({ legs }) => legs.length > 0);
-  const watch = watches.find(({ to }) => !first || to === first.actor);
   return {
-    watches: watches.map(({ points }) => points),
+    watches,
     paths: ways.flatMap(({ legs }) => legs),
-    numbered: [...(watch ? [watch.points] : []), ...(first?.legs ?? [])],
   };
 }
 
@@ -158,7 +153,7 @@ const distinct = (arrows: readonly Arrow[]): readonly Arrow[] => [
 ];
 
 /**
- * A beat numbers its arrows. A chain numbers its actors, and draws only their own watches and writes, because one
+ * A chain numbers its actors, and draws only their own watches and writes, because one
  * cause does not call the next.
  */
 export function causalPathOf(layout: StageGeometry, { captions, first }: StageHighlight): CausalPath {
@@ -171,11 +166,12 @@ export function causalPathOf(layout: StageGeometry, { captions, first }: StageHi
   const [paths = [], watches = []] = (["paths", "watches"] as const).map((kind) =>
     distinct(arrows.flatMap((one) => one[kind])),
   );
-  const wanted =
-    first === undefined
-      ? (arrows[0]?.numbered ?? []).map((points, at) =>
-          besideArrow(points, at + 1, discRadius(layout) + DISC_GAP),
-        )
-      : captions.flatMap((caption, at) => besidePlace(layout, placeOf(caption) ?? "", first + at));
-  return { hops: placeDiscs(layout, wanted, [...paths, ...watches]), paths, watches };
+  const placed = (wanted: readonly Hop[]): Hop[] => placeDiscs(layout, wanted, [...paths, ...watches]);
+  if (first !== undefined) {
+    const actors = captions.flatMap((caption, at) => besidePlace(layout, placeOf(caption) ?? "", first + at));
+    return { hops: placed(actors), paths, watches };
+  }
+  const refused = beat?.key === "refused" ? paths.slice(-1) : [];
+  const [stop] = placed(refused.map((points) => besideArrow(points, discRadius(layout) + DISC_GAP)));
+  return { hops: [], stop, paths, watches };
 }

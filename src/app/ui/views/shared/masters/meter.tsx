@@ -26,8 +26,12 @@ export function QuorumMeter(props: Meter & { readonly isBrief?: boolean }): Reac
             words.brief.needed(need, total)
           ) : (
             <>
-              <b>{words.brief[counts === "members" ? "up" : "votes"](have, total)}</b>
-              {result !== "elected" && `, ${words.brief.needs(need)}`}
+              <b>
+                {counts === "replicas"
+                  ? text.tokens.copies(have, total)
+                  : words.brief[counts === "members" ? "up" : "votes"](have, total)}
+              </b>
+              {result !== "elected" && counts !== "replicas" && `, ${words.brief.needs(need)}`}
             </>
           )}
         </p>

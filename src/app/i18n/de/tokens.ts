@@ -1,0 +1,32 @@
+/** German messages for the tokens on the map, and for their actors' reasons. */
+import type { Translations } from "../text";
+
+export const tokens: Pick<Translations["text"], "tokens"> = {
+  tokens: {
+    labels: {
+      create: (kind) => `neu: ${kind}`,
+      delete: (name) => `lösche ${name}`,
+      start: "starten",
+      "vote-request": "wähle mich",
+      vote: "Stimme",
+    },
+    reasons: {
+      pods: (want, have) => `will ${want}, sieht ${have}`,
+      replicas: (want, have) => `ReplicaSet ${have} → ${want}`,
+      endpoints: (want, have) => `${want} bereit, ${have} gelistet`,
+      "best-node": (node) => `${node} passt am besten`,
+      "tied-node": (node) => `Gleichstand: ${node}`,
+      "only-node": (node) => `nur ${node} passt`,
+      expired: (seconds) => `seit ${seconds} s NotReady`,
+      "no-node": "kein Node passt",
+      "new-template": "das Template ist neu",
+      "own-pod": "dieser Pod gehört mir",
+      "containers-ready": "Container sind bereit",
+      "no-heartbeat": "kein Heartbeat",
+      "no-leader": "kein Leader antwortet",
+    },
+    copies: (have, all) => `${have} von ${all} Kopien`,
+    asBefore: "Dieselben Schritte wie zuvor …",
+    replay: "Noch einmal erklären",
+  },
+};

@@ -1,0 +1,60 @@
+/** The tokens of the stage that travels now, and the lines that its flight has passed. */
+import { useEffect, useMemo, type ReactNode } from "react";
+import { hasLabels } from "../../../../../shared/contracts/flights";
+import { tokensArrived, type FlightPosition } from "../../../core/scene/flight";
+import { Arrow, Arrows } from "../../shared/kit/arrow";
+import { Token } from "../../shared/kit/token";
+import { podsOn } from "../../shared/use-scene";
+import { textSizeOf } from "../layout/card-plans";
+import { createRouter, type StageGeometry } from "../wires/routes";
+import { BEND_RADIUS } from "../wires/wire-paths";
+import { tokenRoute } from "./token-routes";
+
+interface BeatTokensProps {
+  readonly layout: StageGeometry;
+  readonly position: FlightPosition;
+}
+
+export function BeatTokens({ layout, position }: BeatTokensProps): ReactNode {
+  const { beat, flight, stage, ms, isFrozen } = position;
+  const route = useMemo(() => createRouter(layout, podsOn), [layout]);
+  const stages = beat.flights?.[flight]?.stages ?? [];
+  const isLabelled = hasLabels(beat, flight, stage);
+  const tokens = (stages[stage] ?? []).flatMap((leg) => {
+    const points = tokenRoute(layout, route, leg, isLabelled && leg.label !== undefined);
+    return points.length > 0 ? { leg, points } : [];
+  });
+  const isEmpty = tokens.length === 0;
+  useEffect(() => {
+    if (isEmpty && !position.isFrozen) tokensArrived(position);
+  }, [isEmpty, position]);
+  const size = textSizeOf(layout.detail);
+  const passed = stages.slice(0, stage + 1).flat();
+  return (
+    <div className="text-(length:--text)">
+      <Arrows em={size} className="beat-path" clipPath="url(#beside-balancer)">
+        {passed.map((leg, at) => (
+          <Arrow
+            key={at}
+            points={tokenRoute(layout, route, leg, false)}
+            radius={BEND_RADIUS / size}
+            meaning={leg.kind === "watch" ? "watch" : "request"}
+            state={leg.isLost ? "failed" : "current"}
+            end="none"
+            data-watch={leg.kind === "watch" || undefined}
+          />
+        ))}
+      </Arrows>
+      {tokens.map((token, at) => (
+        <Token
+          key={`${beat.id} ${flight} ${stage} ${token.leg.from} ${token.leg.to} ${token.leg.kind}`}
+          {...token}
+          ms={ms}
+          hasLabel={isLabelled}
+          isFrozen={isFrozen}
+          onArrival={at === tokens.length - 1 ? () => tokensArrived(position) : undefined}
+        />
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,110 @@
+/** Shortens the stories of free play: merges steps that belong together, and plays quickly what was shown before. */
+import { flightMs } from "../../shared/contracts/flights";
+import type { CaptionView } from "../model/captions";
+import type { VisibleState } from "./beat-conditions";
+import type { CaptionKey } from "./caption-messages";
+import { isEnding } from "./pending-beats";
+
+/** The beats that were shown in full, each as the kind of its story and its own kind. It outlasts a rewind. */
+export type ShownKinds = Set<string>;
+
+/** A beat, and the one that may follow it under the same caption. That is the caption of `keeps`. */
+const MERGES: readonly { first: CaptionKey; then: CaptionKey; keeps: "first" | "then" }[] = [
+  { first: "replicaset-made", then: "pods-created", keeps: "then" },
+  { first: "replicaset-scaled", then: "pods-created", keeps: "then" },
+  { first: "replicaset-scaled", then: "pods-deleted", keeps: "then" },
+  { first: "pods-ready", then: "endpoints-added", keeps: "first" },
+];
+
+/** Something is in the way, which deserves its caption every time. */
+const OBSTACLES: ReadonlySet<CaptionKey> = new Set<CaptionKey>([
+  "api-gone",
+  "claim-blocked",
+  "drain-blocked",
+  "kubelet-unreachable",
+  "manifest-unsent",
+  "master-step-failed",
+  "mount-failed",
+  "no-answer",
+  "pods-rejected",
+  "pods-unplaced",
+  "pods-waiting",
+  "problem-remains",
+  "quorum-lost",
+  "refused",
+  "request-forbidden",
+  "you-sent",
+]);
+
+/** The time for which a repeated beat shows its effect, and that for a beat whose news is still to come. */
+const HOLD_MS = { repeat: 80, withoutFlight: 250, prelude: 1200 };
+
+/** @returns undefined if the two keep their own captions */
+export function mergeSteps(first: CaptionView, then: CaptionView): CaptionView | undefined {
+  const merge = MERGES.find((one) => one.first === first.key && one.then === then.key);
+  const isCaused = then.cause === first.id || then.about.some((id) => first.about.includes(id));
+  if (!merge || !isCaused || first.obstacle || then.obstacle) return undefined;
+  return {
+    ...(merge.keeps === "first" ? first : then),
+    at: first.at,
+    until: then.until ?? then.at,
+    about: merge.keeps === "first" ? [...new Set([...first.about, ...then.about])] : then.about,
+    flights: [...(first.flights ?? []), ...(then.flights ?? [])],
+  };
+}
+
+/** Beats that differ in one of these values are of different kinds. */
+const KIND_VALUES: ReadonlySet<string> = new Set([
+  "by",
+  "component",
+  "fault",
+  "isMaster",
+  "kind",
+  "probe",
+  "processes",
+  "reason",
+  "step",
+]);
+
+function kindOf({ key, values }: CaptionView): string {
+  const direction = "before" in values && "want" in values && Number(values.want) > Number(values.before);
+  const details = Object.entries(values).filter(([name]) => KIND_VALUES.has(name));
+  return JSON.stringify([key, direction, details]);
+}
+
+/** The picture at this instant is not yet what users get, since their requests have still to fail. */
+function isPrelude({ key, values }: CaptionView, { pods, services, traffic }: VisibleState): boolean {
+  if (key === "you-sent") return true;
+  const endpoints = traffic.requestsPerSecond > 0 ? services.get(traffic.service ?? "")?.pods : undefined;
+  return key === "power-lost" && endpoints?.some((uid) => pods.get(uid)?.node === values.host) === true;
+}
+
+export class Condenser {
+  readonly #shown: ShownKinds;
+  /** The kind of the story's first beat. */
+  #story: string | undefined;
+
+  constructor(shown: ShownKinds) {
+    this.#shown = shown;
+  }
+
+  onUserAction(): void {
+    this.#story = undefined;
+  }
+
+  /** Call once for each beat, in order. @param next the beat that follows at once */
+  pace(beat: CaptionView, next: CaptionView | undefined, seen: VisibleState | undefined): CaptionView {
+    const isFirst = this.#story === undefined;
+    this.#story ??= kindOf(beat);
+    const kind = `${this.#story}: ${kindOf(beat)}`;
+    const isRepeat = this.#shown.has(kind) && !isEnding(beat) && !beat.obstacle && !OBSTACLES.has(beat.key);
+    this.#shown.add(kind);
+    if (!isRepeat) return seen && isPrelude(beat, seen) ? { ...beat, holdMs: HOLD_MS.prelude } : beat;
+    const repeated = {
+      ...beat,
+      repeat: isFirst ? "first" : next && isEnding(next) ? "last" : "middle",
+    } as const;
+    const ms = flightMs(repeated);
+    return { ...repeated, holdMs: ms > 0 ? ms + HOLD_MS.repeat : HOLD_MS.withoutFlight };
+  }
+}
