@@ -33,7 +33,6 @@ test("one click powers off a worker, and captions narrate the recovery in order"
     "pods-placed",
     "pods-found",
     "pods-ready",
-    "endpoints-added",
     "deployments-done",
   ]) {
     await expect(captionFor(page, key)).toBeVisible();
@@ -46,7 +45,7 @@ test("one click powers off a worker, and captions narrate the recovery in order"
         await expect(pod).toHaveAttribute("data-lit", "");
     if (key.startsWith("endpoints-"))
       await expect(page.locator("[data-wire=endpoint].broken")).toHaveCount(0);
-    if (key === "pods-placed") await expect(page.locator(".beat-path text").first()).toHaveText("1");
+    if (key === "pods-placed") await expect(page.locator(".actor-note .token")).toHaveText(/^node: worker-/);
     if (key === "pods-created")
       await expect(page.locator('[data-process$="/etcd"][data-lit]').first()).toBeVisible();
     // Advance to the next caption.
@@ -86,7 +85,7 @@ test("a preset situation shows its failure and the responsible component, and op
   await loadPage(page);
   await chooseFromMenu(page, "failures", "A Service that selects no pods");
   await expect(captionFor(page, "service-empty")).toContainText("The Service web has no ready endpoints");
-  await expect(page.locator(".compared")).toContainText(/desired 0 \w+.* actual 3 \w+/);
+  await expect(page.locator("[data-reason]")).toHaveText("0 ready, 3 listed");
   await page.locator("[data-process$=kube-controller-manager][data-role=leading]").click();
   await page.keyboard.press("i");
   const loop = page.locator('[data-loop="endpointslice-controller"]');

@@ -27,12 +27,6 @@ export function comparedText({ want, have, action }: Pick<Compared, "want" | "ha
   return words.compared(phraseText(want, words), phraseText(have, words), phraseText(action, words));
 }
 
-/** Like `comparedText`, without the action. */
-export const wantHaveText = ({ want, have }: Pick<Compared, "want" | "have">): string => {
-  const words = activeTranslations?.phrases ?? englishPhrases;
-  return words.wanted(phraseText(want, words), phraseText(have, words));
-};
-
 /** Localizes key names: "Ctrl+K", "Strg+K". */
 export const keyText = (keys: string): string =>
   keys.replace(/Ctrl|Shift|Space|Home|PageUp|PageDown/g, (key) => text.keys[key as keyof typeof text.keys]);

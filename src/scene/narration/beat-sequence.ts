@@ -54,7 +54,8 @@ export class BeatSequence {
 
   /** @param shown set in free play, which has shorter stories */
   condense(shown: ShownKinds | undefined): void {
-    this.#condenser = shown && (this.#condenser ?? new Condenser(shown));
+    // It keeps the kind of its story through a pause.
+    this.#condenser ??= shown && new Condenser(shown);
     this.#narrator.repeatsSteps = shown !== undefined;
   }
 
@@ -109,7 +110,7 @@ export class BeatSequence {
   /** Prepares a beat for the stage. In free play, it may take the next one out of the queue. */
   #paced(selected: CaptionView): CaptionView {
     const beat = this.#withFlights(selected);
-    if (!this.#condenser) return beat;
+    if (!this.#condenser || !this.#narrator.repeatsSteps) return beat;
     const then = this.hasQueuedBeat ? this.#narrator.upcoming[0] : undefined;
     const merged = then && mergeSteps(beat, this.#withFlights(then));
     if (merged) this.#narrator.next();

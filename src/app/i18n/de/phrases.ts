@@ -100,6 +100,5 @@ export const phrases: Translations["phrases"] = {
     "wait-until": (time) => `bis ${time} warten`,
     autoscale: (reason) => `skalieren: ${reason}`,
   },
-  wanted: (want, have) => `Soll: ${want}, Ist: ${have}`,
   compared: (want, have, action) => `Soll: ${want} · Ist: ${have} → ${action}`,
 };

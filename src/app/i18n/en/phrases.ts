@@ -66,6 +66,5 @@ export const phrases: PhraseMessages = {
     "wait-until": (time) => `wait until ${time}`,
     autoscale: (reason) => `scale: ${reason}`,
   },
-  wanted: (want, have) => `desired ${want}, actual ${have}`,
   compared: (want, have, action) => `desired ${want} · actual ${have} → ${action}`,
 };

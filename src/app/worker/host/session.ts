@@ -352,12 +352,12 @@ export class Session {
 
   /** Call before the cluster advances or a frame is built. */
   #updateBeatMode(): void {
-    const { playing, pace, override } = this.pacer;
+    const { playing, pace, override, chosen } = this.pacer;
     this.#skipsBeats = this.#fastForward.isSet || (this.#skipsBeats && !playing);
     const own = this.#skipsBeats || pace.mode !== "director" ? "newest" : "queued";
     this.#recorder?.setMode(
       this.#classSync.isFollowing ? "mirrored" : own,
-      override.condenses ? this.#shownKinds : undefined,
+      override.condenses && chosen.playing ? this.#shownKinds : undefined,
     );
   }
 

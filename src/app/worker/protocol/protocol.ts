@@ -92,7 +92,7 @@ export interface ClockOverride {
   readonly pace?: Pace;
   /** Stops time at automatic speed, as a beat does. */
   readonly held?: boolean;
-  /** No lesson, slide or tour sets the pace, so steps are merged, and repeated ones play quickly. */
+  /** No lesson, slide or tour sets the pace, so unless the user pauses, steps merge and repeats play quickly. */
   readonly condenses?: boolean;
 }
 
