@@ -6,7 +6,6 @@ export interface PhraseMessages {
   /** A phrase without an entry is shown as its key, which is English. */
   readonly fixedPhrases: Readonly<Partial<Record<FixedPhrase, string>>>;
   readonly phrases: { readonly [K in keyof Phrases]: (...values: Phrases[K]) => string };
-  readonly wanted: (want: string, have: string) => string;
   readonly compared: (want: string, have: string, action: string) => string;
 }
 
