@@ -1,12 +1,11 @@
 #!/usr/bin/env node
 // @ts-check
 /**
- * Records the README's animation of a worker failure from the built page. Each frame is a screenshot of the paused
- * simulation at a fixed virtual time, so the sequence does not depend on the speed of the machine.
+ * Records the README's animation of a worker failure from the built page. It steps through the captions of the paused
+ * simulation, and puts each token at fixed points of its way, so the frames do not depend on the machine's speed.
  */
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { isDeepStrictEqual } from "node:util";
 import { chromium } from "@playwright/test";
 import { preview } from "vite";
 import { launchOptions } from "./chromium.mjs";
@@ -15,48 +14,59 @@ const OUTPUT = "docs/images/worker-failure.gif";
 const MAX_BYTES = 2_000_000;
 const SIZE = { width: 1280, height: 720 };
 const WORKER = "worker-3";
-/** Virtual times, in microseconds. The offset puts each frame just after a pass of the node controller. */
-const TIME = { failure: 120e6, offset: 4.8e6, step: 5e6, limit: 600e6 };
-/** Frame durations in milliseconds. A frame that shows a new phase is held, so that its caption can be read. */
-const DELAY = { detection: 300, countdown: 60, hold: 2500 };
-/** Real time for the page to draw a new state. */
-const SETTLE_MS = 400;
+/** Frame durations in milliseconds: of a moving token, and of a caption's effect. */
+const DELAY = { token: 110, hold: 1900 };
+/** The most captions of the story. */
+const MAX_STEPS = 20;
 
 /** @typedef {import("@playwright/test").Page} Page */
 /** @typedef {{ data: string, delay: number }} Frame */
 
-/** Runs until `time`, and returns a screenshot and the current state. @param {Page} page @param {number} time */
-async function capture(page, time) {
-  await page.evaluate((until) => window.kubarium.runUntil(until), time);
-  await page.waitForTimeout(SETTLE_MS);
-  const png = await page.screenshot({ animations: "disabled" });
-  const state = await page.evaluate((worker) => {
-    const { hosts, pods, workloads } = window.kubarium.scene();
-    const web = Object.values(workloads).find(({ name }) => name === "web");
-    return { node: hosts[worker]?.node?.word, pods: Object.keys(pods).length, replicas: web?.reallyReady };
-  }, WORKER);
-  return { data: `data:image/png;base64,${png.toString("base64")}`, state };
+/** Runs in the page. Tokens then move only when the script says so. */
+function holdTokens() {
+  const animate = Reflect.get(Element.prototype, "animate");
+  /** @this {Element} @param {Parameters<Element["animate"]>} args */
+  Element.prototype.animate = function (...args) {
+    const animation = animate.apply(this, args);
+    if (this.matches("[data-token]")) animation.pause();
+    return animation;
+  };
+}
+
+/** Runs in the page. Moves the tokens on by one frame. @param {number} ms @returns {boolean} whether there were any */
+function advanceTokens(ms) {
+  const animations = [...document.querySelectorAll("[data-token]")].flatMap((token) => token.getAnimations());
+  for (const animation of animations) {
+    const time = Number(animation.currentTime) + ms;
+    if (time < Number(animation.effect?.getComputedTiming().endTime)) animation.currentTime = time;
+    else animation.finish();
+  }
+  return animations.length > 0;
 }
 
 /** @param {Page} page @returns {Promise<Frame[]>} */
 async function record(page) {
+  /** @type {Frame[]} */
+  const frames = [];
+  /** @param {number} delay */
+  const capture = async (delay) =>
+    frames.push({ data: `data:image/png;base64,${(await page.screenshot()).toString("base64")}`, delay });
+  const settle = () => page.evaluate(() => window.kubarium.settled());
   await page.waitForFunction(() => "kubarium" in window);
-  await page.evaluate(async () => {
-    await window.kubarium.ready;
-    await window.kubarium.pause();
-    await document.fonts.ready;
-  });
-  const healthy = await capture(page, TIME.failure);
-  await page.evaluate((host) => window.kubarium.run({ type: "power-off", host }), WORKER);
-  const failed = await capture(page, TIME.failure + 1e6);
-  const frames = [healthy, failed].map(({ data }) => ({ data, delay: DELAY.hold }));
-  let previous = failed.state;
-  for (let time = TIME.failure + TIME.offset; time < TIME.limit; time += TIME.step) {
-    const { data, state } = await capture(page, time);
-    const waiting = state.node === "Ready" ? DELAY.detection : DELAY.countdown;
-    frames.push({ data, delay: isDeepStrictEqual(state, previous) ? waiting : DELAY.hold });
-    if (state.replicas === healthy.state.replicas) return frames;
-    previous = state;
+  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.runUntil(10e6)));
+  await settle();
+  await capture(DELAY.hold);
+  await page.locator(`[data-power=${WORKER}]`).click();
+  await page.mouse.move(0, 0);
+  for (let step = 0; step < MAX_STEPS; step++) {
+    await page.locator(`[data-story-step="${step}"]`).waitFor();
+    await page.waitForTimeout(DELAY.token);
+    while (await page.evaluate(advanceTokens, DELAY.token)) await capture(DELAY.token);
+    await settle();
+    await page.waitForTimeout(DELAY.hold / 2);
+    await capture(DELAY.hold);
+    if (await page.locator("[data-caption=deployments-done]").isVisible()) return frames;
+    await page.keyboard.press("PageDown");
   }
   throw new Error(`web did not recover from the failure of ${WORKER}.`);
 }
@@ -84,7 +94,8 @@ async function encodeGif(page, frames) {
 const server = await preview({ configFile: false, preview: { host: "127.0.0.1", port: 0 } });
 const browser = await chromium.launch(launchOptions());
 try {
-  const page = await browser.newPage({ viewport: SIZE, reducedMotion: "reduce", serviceWorkers: "block" });
+  const page = await browser.newPage({ viewport: SIZE, serviceWorkers: "block" });
+  await page.addInitScript(holdTokens);
   await page.goto(`${server.resolvedUrls?.local[0]}?theme=dark&present=1`);
   const frames = await record(page);
   const gif = await encodeGif(await browser.newPage(), frames);

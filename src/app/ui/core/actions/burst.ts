@@ -1,4 +1,5 @@
 /** Merges quick clicks on one control into one action, with one story and one Undo. */
+import { finishFlight } from "../scene/flight";
 import { trackWork } from "../scheduling/pending-work";
 import { flushHeldAction, holdAction } from "../session/startup-progress";
 
@@ -42,6 +43,7 @@ function beginBurst(id: string, { send, discard }: BurstHandlers): Burst {
 
 /** Counts a click on the control `id`. The handlers of a burst's first click apply. */
 export function extendBurst(id: string, handlers: BurstHandlers): void {
+  finishFlight();
   if (burst?.id !== id) flushHeldAction();
   burst ??= beginBurst(id, handlers);
   burst.extend();
