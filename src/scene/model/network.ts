@@ -1,4 +1,5 @@
 import type { BackendProblem } from "../../cluster/diagnosis/backends";
+import type { Leg } from "../../shared/contracts/flights";
 
 /** A Service, Ingress or Gateway. */
 export interface ServiceView {
@@ -52,7 +53,7 @@ export interface LinkView {
   readonly delay: number;
 }
 
-/** The message category, which determines its drawn shape. */
+/** The message category. */
 export type MessageShape =
   | "write"
   | "read"
@@ -67,7 +68,9 @@ export type MessageShape =
   | "call"
   | "cri";
 
-/** A message on the simulated network: drawn between `sent` and `received` (virtual time). */
+export type MessageToken = Pick<Leg, "kind" | "label">;
+
+/** A message on the simulated network, which is in flight between `sent` and `received` (virtual time). */
 export interface MessageView {
   readonly id: number;
   readonly cause: number;
@@ -81,14 +84,16 @@ export interface MessageView {
   readonly shape: MessageShape;
   /** HTTP status for responses, else 0; for raft replies 1 = accepted, -1 = rejected. */
   readonly code: number;
-  /** Lost in transit; the point of loss is drawn as ×. */
+  /** Lost in transit. */
   readonly dropped: boolean;
   /** The NetworkPolicies that blocked the message, at the sender's or the receiver's node. */
   readonly stopped?: { readonly by: readonly string[]; readonly at: "sender" | "receiver" };
-  /** True for heartbeats, renewals, unchanged status updates and their effects. Shown only with "All messages". */
+  /** True for heartbeats, renewals, unchanged status updates and their effects. */
   readonly quiet: boolean;
   /** The display label, for example "PATCH pods/web-2 status · rev 418". */
   readonly label: string;
+  /** Set for what the map can show as a token: writes, watch events, and the copies and votes of etcd. */
+  readonly token?: MessageToken;
   /** The object to highlight: `pods/default/web-2`. */
   readonly subject: string;
 }

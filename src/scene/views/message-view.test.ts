@@ -61,3 +61,25 @@ it.each([
   const [first] = kernel.trace.messagesSince(0).map(messageView);
   expect(first).toMatchObject({ shape: "call", label });
 });
+
+it("labels the tokens of a write from its fields, and quotes no secret value", () => {
+  const world = new ClusterHarness({ masters: 3, workers: 1 });
+  const station = new KubectlStation(world);
+  const { trace } = world.cluster.kernel;
+  const seen = trace.messageCount;
+  station.run("create secret generic db --from-literal=password=hunter2");
+  station.run("scale deployment web --replicas=4");
+  world.run(SECOND);
+  const tokens = trace.messagesSince(seen).flatMap((message) => messageView(message)?.token ?? []);
+  expect(tokens).toEqual(
+    expect.arrayContaining([
+      { kind: "write", label: { key: "create", name: "Secret" } },
+      { kind: "write", label: { key: "field", field: "replicas", value: "4" } },
+      { kind: "store" },
+      { kind: "copy" },
+      { kind: "watch", label: { key: "name", name: "Deployment" } },
+      { kind: "write", label: { key: "field", field: "node", value: "worker-1" } },
+    ]),
+  );
+  expect(JSON.stringify(tokens)).not.toMatch(/hunter2|aHVudGVyMg/);
+});

@@ -7,7 +7,9 @@ import type { Exchange } from "../../machine/kernel/connection";
 import type { Message } from "../../machine/kernel/message";
 import type { Process } from "../../machine/kernel/process";
 import type { Stopped } from "../../kubernetes/node/policy/stopped";
-import type { MessageShape, MessageView } from "../model/network";
+import type { MessageType } from "../../kubernetes/raft/types";
+import type { MessageShape, MessageToken, MessageView } from "../model/network";
+import { raftToken, requestToken, watchToken, type ApiTarget } from "./message-token";
 
 /** Component ports, keyed by process name and port, since another program may use the same port on another host. */
 const listenerOf = new Map(Object.values(PORTS).map((each) => [`${each.by} ${each.port}`, each]));
@@ -19,6 +21,7 @@ interface MessageStyle {
   readonly code: number;
   readonly label: string;
   readonly subject: string;
+  readonly token?: MessageToken | undefined;
 }
 
 /** Builds the view of a network message. The payload type follows from the listening component (`PORTS`). */
@@ -35,7 +38,7 @@ function translatingNode({ exchange }: Message): string | undefined {
   return route.find(({ packetRules }) => packetRules !== undefined)?.name;
 }
 
-function viewOf(m: Message, to: string, { shape, code, label, subject }: MessageStyle): MessageView {
+function viewOf(m: Message, to: string, { shape, code, label, subject, token }: MessageStyle): MessageView {
   const via: string[] = [];
   for (let i = 1; i < m.route.length - 1; i++) {
     const name = m.route[i]?.name ?? "";
@@ -59,6 +62,7 @@ function viewOf(m: Message, to: string, { shape, code, label, subject }: Message
     quiet,
     label,
     subject,
+    ...(token && { token }),
   };
 }
 
@@ -136,7 +140,13 @@ function apiStyle(m: Message): MessageStyle {
     const meta = event.object?.metadata;
     const subject = meta === undefined ? "" : subjectOf(request.path, meta.namespace, meta.name);
     const rev = meta?.resourceVersion === undefined ? "" : ` · rev ${meta.resourceVersion}`;
-    return { shape: "watch", code: 0, label: `${event.type} ${subject}${rev}`, subject };
+    return {
+      shape: "watch",
+      code: 0,
+      label: `${event.type} ${subject}${rev}`,
+      subject,
+      token: watchToken(event),
+    };
   }
   const subject = pathSubject(request);
   if (m.kind === "response" || m.kind === "end") {
@@ -146,7 +156,8 @@ function apiStyle(m: Message): MessageStyle {
   }
   const reading = request.method === "GET";
   const verb = reading && request.query["watch"] === "true" ? "WATCH" : request.method;
-  return { shape: reading ? "read" : "write", code: 0, label: `${verb} ${subject}`, subject };
+  const token = requestToken(request, targetOf(request));
+  return { shape: reading ? "read" : "write", code: 0, label: `${verb} ${subject}`, subject, token };
 }
 
 /** Exec frames have a channel; watch events do not. */
@@ -159,18 +170,18 @@ function revisionOf(body: unknown): string {
   return rev === undefined ? "" : ` · rev ${rev}`;
 }
 
+function targetOf({ path }: ApiRequest): ApiTarget {
+  const parts = path.split("/").filter((p) => p !== "");
+  const rest = parts[0] === "api" ? parts.slice(2) : parts[0] === "apis" ? parts.slice(3) : parts;
+  const isNamespaced = rest[0] === "namespaces" && rest.length > 2;
+  const [resource = path, name, sub] = isNamespaced ? rest.slice(2) : rest;
+  return { resource, namespace: isNamespaced ? rest[1] : undefined, name, sub };
+}
+
 /** `/apis/apps/v1/namespaces/default/deployments/web/scale` → `deployments/default/web scale`. */
 function pathSubject(request: ApiRequest): string {
-  const parts = request.path.split("/").filter((p) => p !== "");
-  const rest = parts[0] === "api" ? parts.slice(2) : parts[0] === "apis" ? parts.slice(3) : parts;
-  if (rest[0] === "namespaces" && rest.length > 2) {
-    const [, namespace = "", resource = "", name, sub] = rest;
-    return name === undefined
-      ? `${resource}/${namespace}`
-      : `${resource}/${namespace}/${name}${sub ? ` ${sub}` : ""}`;
-  }
-  const [resource = request.path, name, sub] = rest;
-  return name === undefined ? resource : `${resource}/${name}${sub ? ` ${sub}` : ""}`;
+  const { resource, namespace, name, sub } = targetOf(request);
+  return [resource, namespace, name].filter((part) => part !== undefined).join("/") + (sub ? ` ${sub}` : "");
 }
 
 function subjectOf(path: string, namespace: string | undefined, name: string | undefined): string {
@@ -182,13 +193,20 @@ function subjectOf(path: string, namespace: string | undefined, name: string | u
 
 function etcdStyle(m: Message): MessageStyle {
   const { method: op } = requestOf(m) as { readonly method: string };
-  if (m.kind === "stream") return { shape: "watch", code: 0, label: "watch event", subject: "" };
+  if (m.kind === "stream")
+    return { shape: "watch", code: 0, label: "watch event", subject: "", token: { kind: "watch" } };
   if (m.kind === "response") return { shape: "response", code: 0, label: `${op} done`, subject: "" };
-  return { shape: op === "txn" ? "write" : "read", code: 0, label: op, subject: "" };
+  if (op === "txn") return { shape: "write", code: 0, label: op, subject: "", token: { kind: "store" } };
+  return { shape: "read", code: 0, label: op, subject: "" };
 }
 
 function raftStyle(m: Message): MessageStyle {
-  const raft = m.payload as { type: string; term: number; reject?: boolean; entries?: readonly unknown[] };
+  const raft = m.payload as {
+    type: MessageType;
+    term: number;
+    reject?: boolean;
+    entries?: readonly unknown[];
+  };
   const reply =
     raft.type.endsWith("Response") || raft.type.endsWith("-response") || raft.type.endsWith("Resp");
   const n = raft.entries?.length ?? 0;
@@ -199,6 +217,7 @@ function raftStyle(m: Message): MessageStyle {
     code: reply ? (raft.reject ? -1 : 1) : 0,
     label,
     subject: "",
+    token: raftToken(raft.type, n, raft.reject === true),
   };
 }
 

@@ -4,7 +4,7 @@
 export type TokenLabel =
   | { readonly key: "field"; readonly field: string; readonly value: string }
   | { readonly key: "create" | "delete" | "name"; readonly name: string }
-  | { readonly key: "start" | "vote-request" | "vote" };
+  | { readonly key: "start" | "heartbeat" | "vote-request" | "vote" };
 
 /** One message that was sent. */
 export interface Leg {

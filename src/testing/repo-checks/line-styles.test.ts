@@ -5,8 +5,6 @@ const LINE_STYLE = /dash-?array|setLineDash|<marker\b|marker-?(?:end|start)|<pol
 
 const ALLOWED = [
   "views/shared/kit/",
-  // The map's canvas.
-  "views/machines/messages/",
   // Mermaid's own syntax.
   "views/objects/mermaid.ts",
   // The series of a chart are not lines between parts.
@@ -14,7 +12,7 @@ const ALLOWED = [
   "learn/controller-editor/tests/",
 ].map((path) => `src/app/ui/${path}`);
 
-it("keeps arrowheads and dash patterns in the kit and on the map's canvas", () => {
+it("keeps arrowheads and dash patterns in the kit", () => {
   const files = FILES.filter((file) => /^src\/app\/ui\/.*(?<!\.test)\.(?:tsx?|css)$/.test(file));
   const styled = files.filter((file) => LINE_STYLE.test(textOf(file)));
   expect(styled).toContain("src/app/ui/views/shared/kit/arrow.css");

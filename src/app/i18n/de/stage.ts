@@ -75,7 +75,7 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "placement" 
       notReadyIn: (seconds) => `NotReady ${seconds}s`,
       eviction: (seconds) => `Räumung ${seconds}s`,
     },
-    waitingWrite: { pending: "wartet", scale: (replicas) => `auf ${replicas} skalieren` },
+    waitingWrite: "wartet",
     eviction: (seconds) => (seconds > 0 ? `Räumung in ${seconds} s` : "Räumung jetzt"),
     frozen: "eingefroren",
     cordoned: "gesperrt",

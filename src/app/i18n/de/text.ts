@@ -93,8 +93,6 @@ export const text: Translations["text"] = {
     toLight: "Helles Design",
     toDark: "Dunkles Design",
     truth: "Ist-Zustand",
-    density: "Nachrichten",
-    densities: { follow: "Einer folgen", important: "Wichtige Nachrichten", everything: "Alle Nachrichten" },
     cut: "Leitungen trennen",
   },
 

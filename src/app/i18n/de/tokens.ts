@@ -7,6 +7,7 @@ export const tokens: Pick<Translations["text"], "tokens"> = {
       create: (kind) => `neu: ${kind}`,
       delete: (name) => `lösche ${name}`,
       start: "starten",
+      heartbeat: "Heartbeat",
       "vote-request": "wähle mich",
       vote: "Stimme",
     },

@@ -74,7 +74,7 @@ export const stage = {
       notReadyIn: (seconds: number) => `NotReady ${seconds}s`,
       eviction: (seconds: number) => `eviction ${seconds}s`,
     },
-    waitingWrite: { pending: "waits", scale: (replicas: number) => `scale to ${replicas}` },
+    waitingWrite: "waits",
     eviction: (seconds: number) => (seconds > 0 ? `eviction in ${seconds} s` : "eviction now"),
     frozen: "frozen",
     cordoned: "cordoned",

@@ -93,8 +93,6 @@ export const text = {
     toLight: "Light theme",
     toDark: "Dark theme",
     truth: "Actual state",
-    density: "Messages",
-    densities: { follow: "Follow one", important: "Main messages", everything: "All messages" },
     cut: "Cut links",
   },
 

@@ -5,6 +5,7 @@ export const tokens = {
       create: (kind: string) => `new ${kind}`,
       delete: (name: string) => `delete ${name}`,
       start: "start",
+      heartbeat: "heartbeat",
       "vote-request": "vote for me",
       vote: "vote",
     },

@@ -23,10 +23,8 @@ import {
 } from "../navigation/navigation";
 import { viewOf, type DockTab } from "../navigation/layers";
 import {
-  DENSITIES,
   embedded,
   recentre,
-  setDensity,
   setSingleKeys,
   setTheme,
   toast,
@@ -324,12 +322,6 @@ const pageActions: readonly Action[] = [
     enabled: () => !followsClass(),
     perform: () => openLayer({ name: "connect" }),
   },
-  ...DENSITIES.map((density): Action => ({
-    id: `density-${density}`,
-    group: "view",
-    label: () => `${text.top.density}: ${text.top.densities[density]}`,
-    perform: () => setDensity(density),
-  })),
   closeAction,
 ];
 

@@ -181,8 +181,8 @@ export function onFrame({ delta, clock, messages, passed }: Frame): void {
     addMessages(messages);
   }
   frameReceived(clock, storyOf(recording), shown);
-  if (messages.length > 0 || !clock.playing) requestPaint();
-  else requestSlowPaint();
+  if (clock.playing && messages.every(({ quiet }) => quiet)) requestSlowPaint();
+  else requestPaint();
 }
 
 /** The scene just after a beat; the cluster may be slightly ahead. */

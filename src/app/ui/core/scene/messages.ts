@@ -1,36 +1,21 @@
-/** Network messages that the stage may have to draw, oldest first. The oldest are dropped at the limit. */
+/** Passes the network messages of the displayed scene to the pictures that draw them. */
 import type { MessageView } from "../../../../scene/model/network";
 
-const MAX_MESSAGES = 1200;
-let buffered: MessageView[] = [];
-let listeners: (() => void)[] = [];
+/** Gets the messages that were just sent, or null if the scene has jumped. The scene follows in the same task. */
+type MessageListener = (sent: readonly MessageView[] | null) => void;
+
+const listeners = new Set<MessageListener>();
 
 export function addMessages(messages: readonly MessageView[]): void {
-  if (messages.length === 0) return;
-  buffered =
-    buffered.length + messages.length > MAX_MESSAGES
-      ? [...buffered, ...messages].slice(-MAX_MESSAGES)
-      : buffered.concat(messages);
-  for (const listener of listeners) listener();
+  if (messages.length > 0) for (const listener of listeners) listener(messages);
 }
 
 export function clearMessages(): void {
-  buffered = [];
-  for (const listener of listeners) listener();
+  for (const listener of listeners) listener(null);
 }
-
-/** Drops messages received before `time` (µs). */
-export function forgetArrived(time: number): void {
-  if (buffered.some((message) => message.received < time))
-    buffered = buffered.filter((message) => message.received >= time);
-}
-
-export const bufferedMessages = (): readonly MessageView[] => buffered;
 
 /** @returns a function that unsubscribes */
-export function onMessages(listener: () => void): () => void {
-  listeners.push(listener);
-  return () => {
-    listeners = listeners.filter((other) => other !== listener);
-  };
+export function onMessages(listener: MessageListener): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
 }

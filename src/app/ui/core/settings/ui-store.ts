@@ -8,8 +8,6 @@ import type { Entity } from "../navigation/entity-mark";
 import { loadPreference, savePreference } from "./preferences";
 import { pageLocation } from "../navigation/page-source";
 
-export const DENSITIES = ["follow", "important", "everything"] as const;
-export type Density = (typeof DENSITIES)[number];
 export type Theme = "dark" | "light";
 
 interface ToastButton {
@@ -87,7 +85,6 @@ export interface UiState {
   readonly systemPods: boolean;
   /** A form is editing resource requests, so the workers show their capacity. */
   readonly editsRequests: boolean;
-  readonly density: Density;
   /** Start of the gap chart, with later actions as marks; null starts at the last action. */
   readonly gapFrom: number | null;
   /** User-set height: in pixels, in the view's place, or the usual one below the view; null for automatic. */
@@ -134,7 +131,6 @@ export const useUi = create<UiState>()(() => ({
   truth: true,
   systemPods: false,
   editsRequests: false,
-  density: "important",
   gapFrom: null,
   dockHeight: null,
   outputHeight: null,
@@ -168,7 +164,6 @@ export const setPendingLesson = (lesson: UiState["lesson"]): void => set({ lesso
 export const resizeDock = (dockHeight: UiState["dockHeight"]): void => set({ dockHeight });
 export const setGapStart = (gapFrom: number | null): void => set({ gapFrom });
 export const setEditsRequests = (editsRequests: boolean): void => set({ editsRequests });
-export const setDensity = (density: Density): void => set({ density });
 export const setSpotlight = (spotlight: boolean): void => set({ spotlight });
 export const setBlackout = (blackout: boolean): void => set({ blackout });
 /** Toggles the blackout. Also enters projector mode, which handles the keys that end a blackout. */

@@ -18,12 +18,12 @@ import {
   type FailureAction,
 } from "../../core/actions/failure-actions";
 import { LazyBoundary } from "../../core/components/lazy-boundary";
-import { Choice, MenuItem, MenuLoading, MenuTitle, Submenu } from "../../core/components/menu";
+import { MenuItem, MenuLoading, MenuTitle, Submenu } from "../../core/components/menu";
 import { useCapacitySetting } from "../../core/settings/capacity";
 import { listsOf, useCluster } from "../../core/scene/cluster-store";
 import { useDockTab, useIsOpen, useViewName } from "../../core/navigation/navigation";
 import { isOneFile } from "../../core/navigation/page-source";
-import { DENSITIES, setDensity, toast, useUi } from "../../core/settings/ui-store";
+import { toast, useUi } from "../../core/settings/ui-store";
 import { onPartError } from "../../core/lazy-parts/part-error";
 import { isManaged, useMapDetails } from "../../core/settings/map-details";
 import { lectureActionId, lectureTitle } from "./menu-actions";
@@ -179,7 +179,7 @@ function ClusterItems({ small }: Layout): ReactNode {
 }
 
 function ViewItems({ compact, small, forcedList }: Layout): ReactNode {
-  const { systemPods, truth, density, theme } = useUi();
+  const { systemPods, truth, theme } = useUi();
   const capacity = useCapacitySetting((state) => state.isOn);
   const addresses = useMapDetails((state) => typeof state.addresses === "string");
   const legend = useIsOpen("legend");
@@ -200,17 +200,6 @@ function ViewItems({ compact, small, forcedList }: Layout): ReactNode {
       {toggle("theme", theme === "dark", text.top.toDark)}
       {compact && !small && item("present", { hint: menuMessages().presentHint })}
       {compact && item("palette")}
-      {!small && (
-        <>
-          {SEPARATOR}
-          <MenuTitle>{text.top.density}</MenuTitle>
-          <Choice
-            value={density}
-            options={DENSITIES.map((value) => ({ value, label: text.top.densities[value] }))}
-            onChoose={setDensity}
-          />
-        </>
-      )}
     </>
   );
 }

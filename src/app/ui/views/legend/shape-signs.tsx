@@ -1,5 +1,8 @@
-/** Message shapes for the legend. They match those drawn on the canvas. */
+/** The signs of messages, as the map draws them. */
+import { HeartPulse, X } from "lucide-react";
 import type { ReactNode } from "react";
+import type { Leg } from "../../../../shared/contracts/flights";
+import { TokenFace } from "../shared/kit/token";
 
 export const sign = (children: ReactNode): ReactNode => (
   <svg width="16" height="16" viewBox="0 0 16 16" fill="none" aria-hidden>
@@ -7,10 +10,6 @@ export const sign = (children: ReactNode): ReactNode => (
   </svg>
 );
 
-const GREEN = "var(--ready)";
-const BLUE = "var(--pull)";
-const GOLD = "var(--gold)";
-const QUIET = "var(--mut)";
 const BAD = "var(--bad-text)";
 
 export const NO_ENTRY = sign(
@@ -20,41 +19,21 @@ export const NO_ENTRY = sign(
   </>,
 );
 
+const token = (kind: Leg["kind"], more?: Partial<Leg>): ReactNode => (
+  <TokenFace leg={{ kind, from: "", to: "", label: { key: "name", name: "Pod" }, ...more }} />
+);
+
 export const SHAPE_SIGNS = [
-  { shape: "write", sign: sign(<circle cx="8" cy="8" r="5.5" fill={GREEN} />) },
-  { shape: "read", sign: sign(<circle cx="8" cy="8" r="4.5" stroke={GREEN} strokeWidth="2.4" />) },
+  { shape: "write", sign: token("write") },
+  { shape: "watch", sign: token("watch") },
+  { shape: "lost", sign: token("write", { isLost: true }) },
+  { shape: "reason", sign: <b className="rounded-md bg-(--ink) px-2 text-bg">…</b> },
+  { shape: "heartbeat", sign: <HeartPulse size={18} color="var(--ready)" fill="var(--ready)" /> },
+  { shape: "traffic", sign: sign(<circle cx="8" cy="8" r="5" fill="var(--ready)" />) },
   {
-    shape: "response",
-    sign: sign(
-      <>
-        <circle cx="8" cy="8" r="4.7" stroke={GREEN} strokeWidth="2" />
-        <path d="M8 3.300a4.7 4.7 0 0 0 0 9.400z" fill={GREEN} />
-      </>,
-    ),
+    shape: "failed",
+    sign: <X size={18} strokeWidth={3} className="rounded-full bg-(--bad-text) p-0.5 text-bg" />,
   },
-  { shape: "watch", sign: sign(<path d="m8 1.5 6.5 6.500L8 14.5 1.5 8z" fill={BLUE} />) },
-  { shape: "raft", sign: sign(<rect x="3" y="3" width="10" height="10" fill={GOLD} />) },
-  {
-    shape: "raft-reply",
-    sign: sign(
-      <>
-        <rect x="3.5" y="3.5" width="9" height="9" stroke={GOLD} strokeWidth="2" />
-        <path d="M6 8h4M8 6v4" stroke={GOLD} strokeWidth="1.4" />
-      </>,
-    ),
-  },
-  {
-    shape: "heartbeat",
-    sign: sign(
-      <>
-        <circle cx="8" cy="8" r="6.5" stroke={GREEN} strokeWidth="1.5" opacity="0.5" />
-        <circle cx="8" cy="8" r="3.5" stroke={GREEN} strokeWidth="1.5" />
-      </>,
-    ),
-  },
-  { shape: "traffic", sign: sign(<circle cx="8" cy="8" r="2.6" fill={QUIET} />) },
-  { shape: "call", sign: sign(<circle cx="8" cy="8" r="2.6" stroke={QUIET} strokeWidth="1.6" />) },
-  { shape: "cri", sign: sign(<rect x="5.7" y="5.7" width="4.6" height="4.6" fill={QUIET} />) },
   {
     shape: "stopped",
     sign: NO_ENTRY,

@@ -1,14 +1,18 @@
 /** Draws the votes of an election, and where the user's write waits without a quorum. */
-import { use, type ReactNode } from "react";
+import { use, useState, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
+import type { TokenLabel } from "../../../../../shared/contracts/flights";
 import { text } from "../../../../i18n/text";
-import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import { useReducedMotion } from "../../../core/hooks/use-media";
+import { listsOf, playbackOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
+import { useFlight } from "../../../core/scene/flight";
 import { Arrow, Arrows } from "../../shared/kit/arrow";
-import { centreY, line, right, type Point } from "../../shared/kit/geometry";
+import { bottom, centreY, line, right, type Point } from "../../shared/kit/geometry";
+import { Token, tokenText } from "../../shared/kit/token";
 import type { Transfer } from "../../shared/masters/model";
 import { podsOn } from "../../shared/use-scene";
 import { textSizeOf } from "../layout/card-plans";
-import { etcdLane } from "../layout/lanes";
+import { cardOf, etcdLane } from "../layout/lanes";
 import { cornersOf } from "../wires/causal-path";
 import { createRouter, type StageGeometry } from "../wires/routes";
 import { BEND_RADIUS } from "../wires/wire-paths";
@@ -45,6 +49,49 @@ function Vote({ layout, kind, from, to, state }: OnMap & Transfer): ReactNode {
   );
 }
 
+const KUBECTL = "workstation/kubectl";
+
+interface WaitingTokenProps extends Pick<BlockedRequest, "state"> {
+  /** The line from the user, which ends where the token stays. */
+  readonly points: readonly Point[];
+  /** The API server, if it is known. */
+  readonly to: string | undefined;
+  readonly label: TokenLabel | undefined;
+}
+
+const TRAVEL_MS = 1100;
+
+/** Travels if the write is sent during playback. Give it a new key for each write. */
+function WaitingToken({ points, to, label, state }: WaitingTokenProps): ReactNode {
+  const isPlaying = useCluster((cluster) => playbackOf(cluster).playing);
+  const canTravel = !useReducedMotion() && !document.body.inert && isPlaying && state === "pending";
+  const [hasArrived, setArrived] = useState(!canTravel);
+  if (!canTravel && !hasArrived) setArrived(true);
+  const travels = !hasArrived && to !== undefined;
+  const [left, top] = points.at(-1) ?? [];
+  return (
+    <div className="text-(length:--text)">
+      {travels && (
+        <Token
+          leg={{ kind: "write", from: KUBECTL, to, ...(label && { label }) }}
+          points={points}
+          ms={TRAVEL_MS}
+          onArrival={() => setArrived(true)}
+        />
+      )}
+      <p
+        className={travels ? "token blocked-write invisible" : "token blocked-write"}
+        data-write-state={state}
+        data-lost={state !== "pending" || undefined}
+        style={{ left, top }}
+      >
+        {label && `${tokenText(label)} · `}
+        <b>{state === "pending" ? text.stage.waitingWrite : text.masters.results[state]}</b>
+      </p>
+    </div>
+  );
+}
+
 /** The request gets as far as an API server, which cannot store it. Until it has one, that holds for each. */
 function BlockedWrite({ layout, request }: OnMap & { readonly request: BlockedRequest }): ReactNode {
   const { server, state } = request;
@@ -67,12 +114,23 @@ function BlockedWrite({ layout, request }: OnMap & { readonly request: BlockedRe
   ];
   const toServer = (id: string): Point[] => [
     [layout.hub[0], balancer.y],
-    ...points("workstation/kubectl", `${id}/kube-apiserver`).filter(([, y]) => y < balancer.y),
+    ...points(KUBECTL, `${id}/kube-apiserver`).filter(([, y]) => y < balancer.y),
   ];
   const size = textSizeOf(layout.detail);
-  const { waitingWrite } = text.stage;
-  const result = state === "pending" ? waitingWrite.pending : text.masters.results[state];
+  const [only] = servers.length === 1 ? servers : [];
+  const card = only === undefined ? undefined : layout.hosts.get(cardOf(layout, only));
+  const to = only === undefined ? undefined : `${only}/kube-apiserver`;
+  const toCard = to === undefined ? [] : points(KUBECTL, to);
+  const [port] = toCard.at(-1) ?? [];
+  // It stays on the API server's line, at the edge of the card, where it covers no name.
+  const way: Point[] =
+    card && port !== undefined
+      ? [...toCard.filter(([, y]) => y > bottom(card)), [port, bottom(card) + 0.15 * size]]
+      : [[(right(you) + balancer.x) / 2, centreY(you)]];
   const isNamed = action?.key === "scale" && balancer.x - right(you) > 13 * size;
+  const label: TokenLabel | undefined = isNamed
+    ? { key: "field", field: "replicas", value: `${action.values.replicas}` }
+    : undefined;
   return (
     <>
       <Arrows em={size} className="beat-path">
@@ -89,23 +147,24 @@ function BlockedWrite({ layout, request }: OnMap & { readonly request: BlockedRe
           </g>
         ))}
       </Arrows>
-      <p
-        className="blocked-write"
-        data-write-state={state}
-        style={{ left: right(you) + 6, top: centreY(you) }}
-      >
-        {isNamed && `${waitingWrite.scale(action.values.replicas)} `}
-        <b>{result}</b>
-      </p>
+      <WaitingToken
+        key={request.action}
+        points={way}
+        to={way.length > 1 ? to : undefined}
+        label={label}
+        state={state}
+      />
     </>
   );
 }
 
 export function EtcdArrows({ layout }: OnMap): ReactNode {
   const { votes = [], blocked } = use(MastersContext) ?? {};
+  // The arrows show the result, so they wait for the tokens.
+  const isFlying = useFlight(({ position }) => position !== null);
   return (
     <>
-      {votes.length > 0 && (
+      {votes.length > 0 && !isFlying && (
         <Arrows em={textSizeOf(layout.detail)} className="beat-path">
           {votes.map((vote) => (
             <Vote key={`${vote.from} ${vote.to}`} layout={layout} {...vote} />

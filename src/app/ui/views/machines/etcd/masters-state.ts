@@ -47,8 +47,12 @@ export function mastersStateOf(
   return {
     members: members.map(({ host, role, problem, progress }) => ({ host: host.id, role, problem, progress })),
     meter: isElection ? meter : ofMembers,
-    // A request for a vote is drawn only while it is on its way.
-    votes: transfers.filter(({ kind, state }) => isElection && (kind === "vote" || state === "in-flight")),
+    // A request for a vote is drawn while it is on its way, or if its loss explains why nobody leads.
+    votes: transfers.filter(({ kind, state }) =>
+      kind === "vote-request" && state === "lost"
+        ? meter.result !== "elected"
+        : isElection && (kind === "vote" || state === "in-flight"),
+    ),
     blocked: isBlocked ? request : undefined,
   };
 }

@@ -1,21 +1,20 @@
-/**
- * Canvas overlay for messages in flight, and trails of those too fast to see. Remount it with a new key when the
- * theme or scene changes.
- */
+/** The canvas for the users' traffic. Remount it with a new key when the theme or scene changes. */
 import { useStoreApi } from "@xyflow/react";
 import { useEffect, useLayoutEffect, useRef } from "react";
 import type { ReactNode, RefObject } from "react";
 import { useReducedMotion } from "../../../core/hooks/use-media";
+import { playbackOf, useCluster } from "../../../core/scene/cluster-store";
 import { onMessages } from "../../../core/scene/messages";
 import { onPaint, requestPaint } from "../../../core/scene/ticker";
-import { useNavigation } from "../../../core/navigation/navigation";
-import { useUi } from "../../../core/settings/ui-store";
 import type { StageGeometry } from "../wires/routes";
-import { ScenePainter } from "./scene-painter";
+import { TrafficPainter } from "./traffic-painter";
+
+/** Requests travel on an idle page too, so they are slow, and drawn at a low rate. */
+const FRAME_GAP_MS = 60;
 
 interface MessageCanvasProps {
   readonly layout: StageGeometry;
-  /** The element whose pointer events trigger hover labels. */
+  /** The element that the canvas covers. */
   readonly stage: RefObject<HTMLElement | null>;
 }
 
@@ -24,7 +23,7 @@ export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode 
   const flow = useStoreApi();
   const still = useReducedMotion();
   const first = useRef(layout);
-  const painting = useRef<ScenePainter>(undefined);
+  const painting = useRef<TrafficPainter>(undefined);
   useLayoutEffect(() => {
     first.current = layout;
     painting.current?.setLayout(layout);
@@ -34,7 +33,7 @@ export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode 
     const element = canvas.current;
     const container = stage.current;
     if (!element || !container) return;
-    const painter = new ScenePainter(element, first.current, {
+    const painter = new TrafficPainter(element, first.current, {
       still,
       camera: () => flow.getState().transform,
     });
@@ -46,26 +45,39 @@ export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode 
     // Also fires for the initial size, after layout.
     const observer = new ResizeObserver(fit);
     observer.observe(container);
-    const point = (event: PointerEvent): void => {
-      const box = container.getBoundingClientRect();
-      if (painter.setPointer(event.clientX - box.left, event.clientY - box.top)) requestPaint();
+    // Set while the next frame is not due.
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const repaint = (): void => {
+      clearTimeout(timer);
+      timer = undefined;
+      requestPaint();
     };
-    container.addEventListener("pointermove", point);
-    let last = flow.getState().transform;
+    const endRequests = (): void => {
+      if (painter.isEmpty) return;
+      painter.endRequests();
+      repaint();
+    };
     const unsubscribes = [
-      onPaint((now, time) => painter.paint(now, time)),
-      onMessages(requestPaint),
-      flow.subscribe((state) => {
-        if (state.transform === last) return;
-        last = state.transform;
-        requestPaint();
+      onPaint((now) => {
+        if (timer !== undefined) return false;
+        painter.paint(now);
+        if (!painter.isEmpty) timer = setTimeout(repaint, FRAME_GAP_MS);
+        return false;
       }),
-      useUi.subscribe((state, before) => state.density !== before.density && requestPaint()),
-      useNavigation.subscribe((state, before) => state.selected !== before.selected && requestPaint()),
+      onMessages((sent) => {
+        if (!sent) return endRequests();
+        painter.add(sent, performance.now());
+        if (!playbackOf(useCluster.getState()).playing) painter.endRequests();
+        if (!painter.isEmpty && timer === undefined) requestPaint();
+      }),
+      flow.subscribe((state, before) => state.transform !== before.transform && repaint()),
+      useCluster.subscribe(
+        (state, before) => playbackOf(before).playing && !playbackOf(state).playing && endRequests(),
+      ),
     ];
     return () => {
       observer.disconnect();
-      container.removeEventListener("pointermove", point);
+      clearTimeout(timer);
       for (const end of unsubscribes) end();
     };
   }, [still, flow, stage]);

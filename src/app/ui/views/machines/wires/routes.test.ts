@@ -11,7 +11,6 @@ import {
 } from "../../shared/kit/geometry";
 import { processRect, rulesRect } from "../layout/layout";
 import { slotRect } from "../layout/pod-places";
-import type { RoutePoint } from "./routes";
 import { pointAlongRoute, createRouter } from "./routes";
 
 const layout = testStageGeometry({ workers: 5, area: { w: 1200, h: 900 } }, { slots: 6 });
@@ -19,7 +18,6 @@ const route = createRouter(layout, () => [
   { name: "web-1", slot: 4 },
   { name: "web-2", slot: 1 },
 ]);
-const spot: RoutePoint = { x: 0, y: 0, angle: 0 };
 
 const PAIRS: readonly (readonly [string, string, readonly string[]])[] = [
   ["worker-1/kubelet", "master-2/kube-apiserver", ["load-balancer"]],
@@ -148,7 +146,6 @@ describe("pointAlongRoute", () => {
     [7, 10, 30],
     [-1, 0, 0],
   ])("maps fraction %d to (%d, %d)", (share, x, y) => {
-    pointAlongRoute(way, share, spot);
-    expect([spot.x, spot.y]).toEqual([x, y]);
+    expect(pointAlongRoute(way, share)).toEqual([x, y]);
   });
 });

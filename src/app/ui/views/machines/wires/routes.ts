@@ -125,7 +125,7 @@ function toLowerEdge(end: RouteEnd): Point[] {
 }
 
 /** The last card on the path of the users' requests. */
-function calledService({ shown }: StageGeometry): ServicePlace | undefined {
+export function calledService({ shown }: StageGeometry): ServicePlace | undefined {
   const entry = shown.find(({ from }) => from === "users");
   return shown.find(({ from }) => from === entry?.id) ?? entry;
 }
@@ -280,15 +280,8 @@ export function createRouter(layout: StageGeometry, podsOn: PodsOn): Router {
   };
 }
 
-export interface RoutePoint {
-  x: number;
-  y: number;
-  /** Direction of travel, radians. */
-  angle: number;
-}
-
-/** Writes the point at `fraction` (0 … 1) of the route into `spot`, which avoids an allocation per sprite. */
-export function pointAlongRoute(route: Route, fraction: number, spot: RoutePoint): RoutePoint {
+/** The point at `fraction` (0 … 1) of the route. */
+export function pointAlongRoute(route: Route, fraction: number): Point {
   let left = Math.min(1, Math.max(0, fraction)) * route.length;
   const { points } = route;
   for (let at = 2; at < points.length; at += 2) {
@@ -299,14 +292,9 @@ export function pointAlongRoute(route: Route, fraction: number, spot: RoutePoint
       const dx = (points[at] ?? 0) - x0;
       const dy = (points[at + 1] ?? 0) - y0;
       const part = Math.min(1, left / length);
-      spot.x = x0 + dx * part;
-      spot.y = y0 + dy * part;
-      spot.angle = Math.atan2(dy, dx);
-      return spot;
+      return [x0 + dx * part, y0 + dy * part];
     }
     left -= length;
   }
-  spot.x = points[0] ?? 0;
-  spot.y = points[1] ?? 0;
-  return spot;
+  return [points[0] ?? 0, points[1] ?? 0];
 }
