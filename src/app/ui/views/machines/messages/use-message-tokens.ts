@@ -1,10 +1,10 @@
 /** Keeps the tokens for the messages that are sent while the clock runs, or that are in flight while it is paused. */
-import { useEffect, useEffectEvent, useState } from "react";
+import { useEffect, useEffectEvent, useRef, useState } from "react";
 import type { Leg } from "../../../../../shared/contracts/flights";
 import type { MessageView } from "../../../../worker/protocol/protocol";
 import { isHeld, playbackOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { onMessages } from "../../../core/scene/messages";
-import { isInFlight, withTokensFor, type ShownToken } from "./token-choice";
+import { isInFlight, withTokensFor, type ShownToken, type TokenSituation } from "./token-choice";
 
 type ClusterState = ReturnType<typeof useCluster.getState>;
 
@@ -24,11 +24,22 @@ const NONE: readonly never[] = [];
 
 export function useMessageTokens(canDraw: (leg: Leg) => boolean): MessageTokens {
   const [tokens, setTokens] = useState<readonly ShownToken[]>(NONE);
-  const hasRoute = useEffectEvent(canDraw);
-  const update = useEffectEvent((change: (shown: readonly ShownToken[]) => readonly ShownToken[]) => {
-    // Nearly every frame changes nothing, and must not render.
-    if (change(tokens) !== tokens) setTokens(change);
-  });
+  // Frames may follow each other before React renders. Nearly all change nothing, and must not render.
+  const newest = useRef(tokens);
+  const show = (next: readonly ShownToken[]): void => {
+    if (next !== newest.current) setTokens((newest.current = next));
+  };
+  const update = useEffectEvent(
+    (
+      stays: (token: ShownToken) => boolean,
+      messages: readonly MessageView[],
+      situation: Omit<TokenSituation, "hasRoute">,
+    ) => {
+      const kept = newest.current.every(stays) ? newest.current : newest.current.filter(stays);
+      show(withTokensFor(kept, messages, { ...situation, hasRoute: canDraw }));
+    },
+  );
+  const clear = useEffectEvent(() => show(NONE));
   useEffect(() => {
     let sent: readonly MessageView[] = NONE;
     let inFlight: readonly MessageView[] = NONE;
@@ -37,7 +48,7 @@ export function useMessageTokens(canDraw: (leg: Leg) => boolean): MessageTokens 
       sent = messages ? [...sent, ...messages.filter(({ token }) => token)] : NONE;
       if (messages) return;
       inFlight = NONE;
-      setTokens(NONE);
+      clear();
     });
     const stopScenes = useCluster.subscribe((state, before) => {
       const time = sceneOf(state)?.time ?? 0;
@@ -48,18 +59,14 @@ export function useMessageTokens(canDraw: (leg: Leg) => boolean): MessageTokens 
       inFlight = [...inFlight, ...fresh].filter((one) => isInFlight(one, time));
       const messages = isExplained(state) ? NONE : playing ? fresh : inFlight;
       const isNarrated = playing && state.clock.pace.mode !== "speed";
-      const situation = { speed: playing ? speed || 1 : 0, isNarrated, hasRoute };
       const stays = ({ rests, message }: ShownToken): boolean =>
         playing ? !rests : !hasMoved || isInFlight(message, time);
-      update((shown) => withTokensFor(shown.every(stays) ? shown : shown.filter(stays), messages, situation));
+      update(stays, messages, { speed: playing ? speed || 1 : 0, isNarrated });
     });
     return () => {
       stopMessages();
       stopScenes();
     };
   }, []);
-  return {
-    tokens,
-    remove: (token) => setTokens((shown) => shown.filter((one) => one.message !== token.message)),
-  };
+  return { tokens, remove: (token) => show(newest.current.filter((one) => one !== token)) };
 }
