@@ -1,5 +1,4 @@
 /** A message that travels along a line, once. It is placed in the nearest positioned ancestor. */
-import { animate } from "framer-motion/dom/mini";
 import { Bell } from "lucide-react";
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, type ReactNode } from "react";
 import type { Leg, TokenLabel } from "../../../../../shared/contracts/flights";
@@ -50,41 +49,36 @@ interface TokenProps extends FaceProps {
   readonly onArrival?: (() => void) | undefined;
 }
 
+/** Moves an element along a line at an even speed. */
+export function keyframesAlong(points: readonly Point[]): Keyframe[] {
+  const offsets = progressOf(points);
+  return points.map(([x, y], at) => ({ transform: `translate(${x}px, ${y}px)`, offset: offsets[at] || 0 }));
+}
+
 /** The share of its way after which a lost message ends. */
 const LOST_AT = 0.7;
 
 /** Give it a new key for each journey. If the line changes meanwhile, the token keeps its old one. */
 export function Token({ points, ms, isFrozen, onArrival, ...face }: TokenProps): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
-  const motion = useRef<ReturnType<typeof animate>>(undefined);
+  const motion = useRef<Animation>(undefined);
   const { kind, from, to, isLost } = face.leg;
   const arrive = useEffectEvent(() => onArrival?.());
   const start = useEffectEvent((element: HTMLElement) => {
-    const shares = progressOf(points);
-    const count = isLost
-      ? Math.max(
-          2,
-          shares.findIndex((share) => share > LOST_AT),
-        )
-      : points.length;
-    const way = points.slice(0, count);
-    const transform = way.map(([x, y]) => `translate(${x}px, ${y}px)`);
-    return animate(element, { transform }, { duration: ms / 1000, ease: "linear", times: progressOf(way) });
+    const share = isLost ? LOST_AT : 1;
+    return element.animate(keyframesAlong(points), { duration: ms / share, iterations: share, fill: "both" });
   });
   useLayoutEffect(() => {
     if (!ref.current) return undefined;
-    const controls = (motion.current = start(ref.current));
-    let isMounted = true;
-    void controls.finished.then(() => isMounted && arrive());
-    return () => {
-      isMounted = false;
-      controls.cancel();
-    };
+    const animation = (motion.current = start(ref.current));
+    animation.addEventListener("finish", () => arrive());
+    return () => animation.cancel();
   }, []);
   useEffect(() => {
-    if (!isFrozen) return undefined;
-    motion.current?.pause();
-    return () => motion.current?.play();
+    const { current: animation } = motion;
+    if (!isFrozen || animation?.playState !== "running") return undefined;
+    animation.pause();
+    return () => void (animation.playState === "paused" && animation.play());
   }, [isFrozen]);
   return (
     <div
