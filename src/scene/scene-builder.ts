@@ -22,7 +22,7 @@ import { HostViews } from "./views/host-views";
 import { linkViews } from "./views/link-view";
 import { lazyPolicyNarration } from "./narration/lazy-policy-narration";
 import { messageView } from "./views/message-view";
-import { outlookOf, type Outlook } from "./narration/outlook";
+import { outlookOf, withWait, type Outlook } from "./narration/outlook";
 import { cloudView, trafficView } from "./views/outside-view";
 import { pathOf } from "./narration/path";
 import { withObstacle } from "./narration/predictions";
@@ -45,7 +45,6 @@ import type { CaptionView } from "./model/captions";
 import type { MessageView } from "./model/network";
 import type { Scene, SceneDelta } from "./model/scene";
 import { VolumeViews } from "./views/volume-views";
-import { isAtRest } from "../cluster/diagnosis/progress";
 import { workloadViews } from "./views/workload-views";
 import { SystemActivity } from "./narration/system-activity";
 import { isInSystemNamespace } from "../shared/kubernetes/system-namespace";
@@ -58,6 +57,8 @@ import { MembershipCaptions } from "./narration/membership";
 import type { Sentence } from "./captions/sentence";
 import { addSilentNodes } from "./views/silent-nodes";
 import { addEtcdData } from "./views/etcd-data";
+import { lazyWaits } from "./waits/lazy-waits";
+import type { WorkloadWaits } from "./waits/workload-waits";
 import { maintenanceView } from "./views/master-view";
 
 const MAX_CAPTIONS = 300;
@@ -87,6 +88,7 @@ export class SceneBuilder {
   readonly #policies: PolicyViews;
   /** Created on the first firewall fact, which requires a NetworkPolicy. */
   #firewall: FirewallNarrator | undefined;
+  #waits: WorkloadWaits | undefined;
   readonly #volumes = new VolumeViews();
   readonly #tables: { [S in Section]: Table<Entities[S][string]> } = {
     hosts: new Map(),
@@ -181,31 +183,33 @@ export class SceneBuilder {
     return Boolean(this.#checkedProblems?.length || this.#seen?.problems.length);
   }
 
-  /** The expected changes, as of the latest frame. */
-  outlook(): Outlook {
+  /**
+   * The expected changes, as of the latest frame.
+   * @param isFreePlay adds the timers of workloads, for which a lesson or a slide sets its own pace
+   */
+  outlook(isFreePlay = false): Outlook {
     const includesSystem = this.narratesSystemPods || this.#system.isRelevant(!this.drawn);
     const isAwaited = (view: { readonly namespace: string }): boolean =>
       includesSystem || !isInSystemNamespace(view);
     const cluster = this.#cluster;
     const { isActive } = this.#startStop;
     const isBlocked = isActive && isSchedulingBlocked(cluster);
-    const { until, unsettled } = this.#aftermath.outlook(cluster.kernel.now);
-    const usual = outlookOf(
-      cluster,
-      this.#health,
-      [...this.#tables.pods.values()].filter((pod) => isAwaited(pod) && !(isBlocked && pod.node === "")),
-      isBlocked
-        ? []
-        : [...this.#tables.workloads.values()].filter((one) => isAwaited(one) && !isAtRest(one.progress)),
-      {
-        until: this.#facts.lazy?.until(until) ?? until,
-        unsettled: unsettled || (!isBlocked && this.#traffic.expectsFirstUser),
-      },
+    const afterFaults = withWait(this.#aftermath.outlook(cluster.kernel.now), this.#facts.lazy?.wait);
+    const pods = [...this.#tables.pods.values()].filter(
+      (pod) => isAwaited(pod) && !(isBlocked && pod.node === ""),
     );
+    const workloads = isBlocked ? [] : [...this.#tables.workloads.values()].filter(isAwaited);
+    const usual = outlookOf(cluster, this.#health, pods, workloads, {
+      ...afterFaults,
+      unsettled: afterFaults.unsettled || (!isBlocked && this.#traffic.expectsFirstUser),
+    });
     const outlook = isActive ? withStartStop(usual, cluster, this.#health, this.#startStop) : usual;
     const willClose =
       !outlook.unsettled && this.beats.quietTime < 2 * QUIET_TIME && this.beats.closingBeat(this.#seen);
-    return willClose ? { ...outlook, unsettled: true } : outlook;
+    const expected = willClose ? { ...outlook, unsettled: true } : outlook;
+    if (!isFreePlay || this.#overview?.health.writes !== "ok") return expected;
+    this.#waits ??= lazyWaits.ifLoaded?.(cluster);
+    return this.#waits?.addTo(expected, pods, workloads, this.beats.quietTime) ?? expected;
   }
 
   /** The whole scene as of now. */

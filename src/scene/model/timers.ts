@@ -7,3 +7,30 @@ export interface TimerView {
   readonly start: number;
   readonly end: number;
 }
+
+/** The timer for which a story waits. */
+export type WaitReason =
+  | "not-ready"
+  | "eviction"
+  | "lease"
+  | "restart"
+  | "pull"
+  | "grace-period"
+  | "pre-stop"
+  | "probe"
+  | "min-ready"
+  | "progress-deadline"
+  | "job-back-off"
+  | "cron"
+  | "drain"
+  | "autoscaler"
+  | "scale-up"
+  | "scale-down"
+  | "memory"
+  | "kubelet";
+
+/** A wait with a known end. One without a reason is skipped without a countdown. */
+export interface Wait {
+  readonly reason?: WaitReason | undefined;
+  readonly end: number;
+}

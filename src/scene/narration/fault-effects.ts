@@ -50,6 +50,7 @@ export class FaultEffectTracker {
     const waits = [...this.#deadlines.values()];
     return {
       until: waits.filter((at) => at > now).sort((a, b) => a - b)[0],
+      reason: "kubelet",
       unsettled: [...waits, ...this.#times.values()].some((at) => now - at < MINUTE),
     };
   }

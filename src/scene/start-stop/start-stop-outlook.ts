@@ -63,7 +63,7 @@ export function withStartStop(
   unsettled ||= hosts.some((host) => host.isRestarting("kubelet") && !missingDependency(host, "kubelet"));
   unsettled ||=
     hasApi && (story.isInstalling || awaitsLease(masters) || hosts.some((host) => awaitsNode(cluster, host)));
-  return { until, unsettled };
+  return { until, reason: usual.until === undefined ? "restart" : usual.reason, unsettled };
 }
 
 const awaitsLease = (masters: readonly Host[]): boolean =>

@@ -6,6 +6,7 @@ import { status } from "./status";
 import { selected } from "./selected";
 import { stage } from "./stage";
 import { tokens } from "./tokens";
+import { waits } from "./waits";
 import { phoneMap } from "./phone-map";
 import { workloadBar } from "./workload-bar";
 import { mapPods } from "./map-pods";
@@ -16,6 +17,7 @@ export const text = {
   ...selected,
   ...stage,
   ...tokens,
+  waits,
   ...phoneMap,
   ...workloadBar,
   ...mapPods,

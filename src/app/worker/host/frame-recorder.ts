@@ -2,6 +2,7 @@ import type { Cluster } from "../../../cluster/cluster";
 import { setupLengthOf } from "../../../cluster/commands";
 import { MS, SECOND, type Micros } from "../../../machine/kernel/time";
 import { updateArchive } from "../../../scene/inspection/archive";
+import type { Wait } from "../../../scene/model/timers";
 import type { ShownKinds } from "../../../scene/narration/condenser";
 import { SceneBuilder } from "../../../scene/scene-builder";
 import type { Outlook } from "../pace/director";
@@ -39,6 +40,7 @@ export class FrameRecorder implements PlaybackObserver {
   readonly #builder: SceneBuilder;
   readonly #collector: BeatCollector;
   #mode: BeatMode = "newest";
+  #isFreePlay = false;
   #passed: Moment[] = [];
   #last: Micros = 0;
   #lastFact = 0;
@@ -96,6 +98,7 @@ export class FrameRecorder implements PlaybackObserver {
   setMode(mode: BeatMode, shown?: ShownKinds): void {
     this.#builder.beats.condense(mode === "queued" ? shown : undefined);
     this.#mode = mode;
+    this.#isFreePlay = shown !== undefined;
     if (this.hasKernelHook) this.#cluster.kernel.afterEvent = this.#collects ? this.afterEvent : undefined;
     if (!this.#collects) this.#collector.windowEnd = undefined;
   }
@@ -130,8 +133,12 @@ export class FrameRecorder implements PlaybackObserver {
     return this.#mode === "queued" && this.#builder.beats.showWhilePaused();
   }
 
-  outlook(): Outlook {
-    return { ...this.#builder.outlook(), awaited: this.awaited, omittedAt: this.#builder.beats.omittedAt };
+  outlook(): Outlook & Pick<Wait, "reason"> {
+    return {
+      ...this.#builder.outlook(this.#isFreePlay),
+      awaited: this.awaited,
+      omittedAt: this.#builder.beats.omittedAt,
+    };
   }
 
   /** Call before a user action. */

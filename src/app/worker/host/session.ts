@@ -24,6 +24,7 @@ import type {
   TerminalEvent,
 } from "../protocol/protocol";
 import { queryHandlers } from "./query-handlers";
+import { LedCountdown } from "./led-countdown";
 import { Pacer } from "./pacer";
 import { createHeartbeat } from "./heartbeat";
 import { requireStarted, RequestError } from "./request-error";
@@ -68,6 +69,7 @@ export class Session {
   #isByUser = false;
   #skipsBeats = false;
   readonly #shownKinds = new Set<string>();
+  readonly #ledCountdown = new LedCountdown();
   /** A new cluster whose snapshot has not been sent to the page yet. */
   #arrival: NavigationResult | undefined;
   readonly #fastForward: FastForward;
@@ -309,12 +311,17 @@ export class Session {
       this.pacer.chosen.playing = true;
     },
     led: (request, reply) => {
+      this.#ledCountdown.onPosition(request.stand);
       const arrival = this.#classSync.applyUpdate(request, this.#requireCluster());
       if (arrival === undefined) return;
       this.#activate(arrival, reply);
       this.pacer.chosen.playing = true;
     },
-    stand: () => this.#classSync.position(this.#requireCluster(), this.#recorder, this.moving),
+    stand: () => {
+      const position = this.#classSync.position(this.#requireCluster(), this.#recorder, this.moving);
+      const wait = this.#ownWait(this.#recorder?.outlook());
+      return wait ? { ...position, wait } : position;
+    },
     foresee: ({ on }) => this.#classSync.enableLookahead(on),
     // `handle` has already detached from the leader.
     alone: () => undefined,
@@ -390,17 +397,24 @@ export class Session {
     }
     const { passed, ...picture } = recorder.next();
     // The outlook derives from the scene, so it is read after the frame is built.
-    const storyOver =
-      this.#inFlight.size === 0 &&
-      !recorder.hasBeats &&
-      this.pacer.director.isIdle(clock.time, recorder.outlook());
+    const outlook = recorder.hasBeats ? undefined : recorder.outlook();
+    const storyOver = this.#inFlight.size === 0 && outlook && this.pacer.director.isIdle(clock.time, outlook);
+    const wait = this.#classSync.isFollowing ? this.#ledCountdown.at(clock.time) : this.#ownWait(outlook);
     return {
       t: "frame",
       seq,
-      clock: { ...clock, ...(storyOver && { storyOver }) },
+      clock: { ...clock, ...(storyOver && { storyOver }), ...(wait && { wait }) },
       ...picture,
       ...(passed.length > 0 ? { passed } : {}),
     };
+  }
+
+  /** The timer that automatic speed is skipping, if it deserves a countdown. */
+  #ownWait(outlook: ReturnType<FrameRecorder["outlook"]> | undefined): ClockView["wait"] {
+    const { pace, director } = this.pacer;
+    return pace.mode === "director" && outlook?.reason && outlook.until && director.isSkipping(outlook)
+      ? { reason: outlook.reason, end: outlook.until }
+      : undefined;
   }
 
   /** Returns the terminal events since the last call. */

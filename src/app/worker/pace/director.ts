@@ -8,6 +8,8 @@
 /** Describes pending activity; times are virtual microseconds. */
 export interface Outlook {
   readonly until: number | undefined;
+  /** The timer is one of many in an operation that ends, such as the probe delay of each pod in a rollout. */
+  readonly isStep?: boolean;
   readonly unsettled: boolean;
   /** The user is waiting, such as for a terminal command, so no timeout applies. */
   readonly awaited?: boolean;
@@ -41,6 +43,8 @@ const MAX_SPEED = 400;
 export const UNSETTLED_TIMEOUT = 90e6;
 /** Return to real time after this many waits without a beat, as in a crash loop. */
 const MAX_WAITS = 4;
+/** After the first wait, a step counts as this share of one. */
+const STEP_SHARE = 1 / 16;
 /** An action, or the end of a timer, has its first effect within this many virtual µs. */
 const FIRST_EFFECT_TIMEOUT = 2e6;
 
@@ -127,20 +131,30 @@ export class Director {
     return !unsettled || now - Math.max(this.#quietSince, omittedAt) >= UNSETTLED_TIMEOUT;
   }
 
+  /** True while the outlook's timer is being skipped. */
+  isSkipping({ until, awaited }: Outlook): boolean {
+    const isAllowed = this.#waits <= MAX_WAITS && (!this.realTime || awaited === true);
+    return until === this.#waitEnd && this.#rate > 1 && isAllowed && !this.holding;
+  }
+
   /** Virtual seconds per wall second for the next tick. */
-  speed(now: number, { until, unsettled, omittedAt = 0, ...outlook }: Outlook): number {
+  speed(now: number, { until, isStep, unsettled, omittedAt = 0, ...outlook }: Outlook): number {
     const awaited = this.skipsIdle || outlook.awaited === true;
     if (this.realTime && !awaited) return 1;
+    const rising = Math.min(MAX_SPEED, INITIAL_SPEED * 2 ** (this.#unsettledMs / DOUBLING_INTERVAL_MS));
     if (until !== undefined && until > now) {
       if (until !== this.#waitEnd) {
         this.#waitEnd = until;
-        this.#waits++;
-        this.#rate = Math.max(1, (until - now) / 1000 / WAIT_MS[this.#isRepeat ? "repeat" : "default"]);
+        const isNextStep = isStep === true && this.#waits > 0;
+        const isRepeat = this.#isRepeat || isNextStep;
+        this.#waits += isNextStep ? STEP_SHARE : 1;
+        this.#rate = Math.max(1, (until - now) / 1000 / WAIT_MS[isRepeat ? "repeat" : "default"]);
       }
-      return this.#waits > MAX_WAITS && !awaited ? 1 : this.#rate;
+      if (this.#waits <= MAX_WAITS) return this.#rate;
+      return awaited ? Math.max(this.#rate, rising) : 1;
     }
     if (awaited || (unsettled && now - Math.max(this.#quietSince, omittedAt) < UNSETTLED_TIMEOUT))
-      return Math.min(MAX_SPEED, INITIAL_SPEED * 2 ** (this.#unsettledMs / DOUBLING_INTERVAL_MS));
+      return rising;
     this.#unsettledMs = 0;
     return 1;
   }

@@ -5,6 +5,7 @@
  * per animation frame, and the next only after the page's `ack`, so a slow or hidden tab coalesces changes
  * instead of queueing them.
  */
+import type { Wait } from "../../../scene/model/timers";
 import type { RecordedKubectlEvent } from "../../../shared/contracts/kubectl-event";
 import type { CommandOutcome } from "../../../shared/contracts/command-outcome";
 import type { RecordingDetail, RecordRequest } from "./recording-detail";
@@ -289,6 +290,7 @@ export interface LeaderPosition {
   readonly speed: number;
   /** The beat on the stage. */
   readonly beat: CaptionView | null;
+  readonly wait?: Wait;
 }
 
 /** Everything that a follower needs to reproduce the leader's cluster. */
@@ -340,6 +342,8 @@ export interface ClockView {
   readonly aheadOfBeat?: boolean;
   /** No beat is queued, and none is expected without a user action. The last beat may still be held. */
   readonly storyOver?: true;
+  /** The timer that automatic speed is skipping. */
+  readonly wait?: Wait;
   /** Paused while a beat was held, so the stage keeps that beat's scene. */
   readonly pausedAtBeat?: true;
   /** The chosen play state, while `playing` is overridden. */

@@ -4,6 +4,8 @@ import { FirewallNarrator, policiesBlockingUsers } from "../../../scene/views/fi
 import { lazyPolicyNarration } from "../../../scene/narration/lazy-policy-narration";
 import { authorizationObserver } from "../../../kubernetes/apiserver/auth/authorization-observer";
 import { volumeObserver } from "../../../kubernetes/node/kubelet/volumes/volume-observer";
+import { lazyWaits } from "../../../scene/waits/lazy-waits";
+import { WorkloadWaits } from "../../../scene/waits/workload-waits";
 import { lazyMechanismNarration } from "../../../scene/narration/lazy-mechanism-narration";
 import { MechanismCaptions } from "../../../scene/narration/mechanisms/mechanism-captions";
 import { recordAuthorization, volumeRecorder } from "../../../scene/narration/mechanisms/observations";
@@ -104,6 +106,7 @@ lazyPolicyNarration.provide({
   whyShutOut,
   whyStopped,
 });
+lazyWaits.provide((cluster) => new WorkloadWaits(cluster));
 lazyMechanismNarration.provide((cluster) => new MechanismCaptions(cluster));
 authorizationObserver.provide(recordAuthorization);
 volumeObserver.provide(volumeRecorder);

@@ -20,7 +20,7 @@ import type { AutoscalerTools } from "./sync";
 
 const NAME = "horizontal-pod-autoscaler-controller";
 /** `--horizontal-pod-autoscaler-sync-period`. */
-const SYNC_PERIOD = 15 * SECOND;
+export const SYNC_PERIOD = 15 * SECOND;
 
 class Autoscaling implements Controller {
   readonly engine: Engine;

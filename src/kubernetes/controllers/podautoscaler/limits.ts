@@ -3,6 +3,7 @@
  * (`pkg/controller/podautoscaler/horizontal.go` normalizeDesiredReplicas…). Pure, except for the history passed in.
  */
 import type { HorizontalPodAutoscaler, HpaScalingRules } from "../../api/types";
+import type { Process } from "../../../machine/kernel/process";
 import { MINUTE, SECOND, type Micros } from "../../../machine/kernel/time";
 import { windowOf } from "./behavior";
 
@@ -19,6 +20,9 @@ export interface ScaleHistory {
   ups: { readonly at: Micros; readonly change: number }[];
   downs: { readonly at: Micros; readonly change: number }[];
 }
+
+/** The histories of each controller manager, by autoscaler key. Only the scene reads them from here. */
+export const scaleHistories = new WeakMap<Process, ReadonlyMap<string, ScaleHistory>>();
 
 /** A status condition to set. */
 export interface Finding {

@@ -18,7 +18,7 @@ import type { Process } from "../../../machine/kernel/process";
 import type { Task } from "../../../machine/kernel/task";
 import type { Engine, SyncError } from "../framework/engine";
 import { evaluateMetric, metricWords } from "./evaluate-metric";
-import { limit, recordScaleEvent, type ScaleHistory } from "./limits";
+import { limit, recordScaleEvent, scaleHistories, type ScaleHistory } from "./limits";
 import type { MetricProposal } from "./outside-metrics";
 import { readScale, writeScale, type Target } from "./target";
 
@@ -59,6 +59,7 @@ export class AutoscalerSync {
 
   constructor(tools: AutoscalerTools) {
     this.#tools = tools;
+    scaleHistories.set(tools.process, tools.memories);
   }
 
   *run(hpa: Hpa, memory: ScaleHistory): Task<SyncError> {

@@ -5,6 +5,7 @@ import type { Fact } from "../../../machine/kernel/trace";
 import { isInSystemNamespace } from "../../../shared/kubernetes/system-namespace";
 import type { Sentence } from "../../captions/sentence";
 import type { CaptionView } from "../../model/captions";
+import type { Wait } from "../../model/timers";
 import { MAX_FACT_AGE } from "../caption-causes";
 import { withOrigin } from "../captions";
 import { ConfigCaptions } from "./config-captions";
@@ -37,10 +38,11 @@ export class MechanismCaptions {
     return this.#observations[Math.max(0, this.#lastTaken + 1 - (this.#observations[0]?.number ?? 1))];
   }
 
-  /** The time by which the next caption is expected, or `other` if that comes first. */
-  until(other: Micros | undefined): Micros | undefined {
-    const next = Math.min(other ?? Infinity, this.#requests.dueAt ?? this.#config.nextDeadline ?? Infinity);
-    return next < Infinity ? next : undefined;
+  /** Ends by the time at which the next caption is expected. */
+  get wait(): Wait | undefined {
+    const { dueAt } = this.#requests;
+    const end = dueAt ?? this.#config.nextDeadline;
+    return end === undefined ? undefined : { end, reason: dueAt === undefined ? "kubelet" : undefined };
   }
 
   /** Call for every fact, in order. A caption that the fact already has is kept. */

@@ -14,6 +14,7 @@ import type { CaptionView } from "../../../worker/protocol/protocol";
 import { text } from "../../../i18n/text";
 import { Button } from "../../core/components/button";
 import { Welcome } from "./greeting";
+import { WaitCountdown } from "./wait-countdown";
 import { FittedLines } from "../shared/fitted-lines";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
 import {
@@ -231,6 +232,7 @@ export function Caption(): ReactNode {
         ) : (
           <Welcome />
         )}
+        <WaitCountdown />
         {beat && <ReplayButton />}
         {beat && <StoryDots />}
       </div>
