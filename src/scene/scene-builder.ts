@@ -185,9 +185,9 @@ export class SceneBuilder {
 
   /**
    * The expected changes, as of the latest frame.
-   * @param isFreePlay adds the timers of workloads, for which a lesson or a slide sets its own pace
+   * @param withWorkloadTimers adds the timers of workloads, for which a lesson or a slide sets its own pace
    */
-  outlook(isFreePlay = false): Outlook {
+  outlook(withWorkloadTimers = false): Outlook {
     const includesSystem = this.narratesSystemPods || this.#system.isRelevant(!this.drawn);
     const isAwaited = (view: { readonly namespace: string }): boolean =>
       includesSystem || !isInSystemNamespace(view);
@@ -207,7 +207,7 @@ export class SceneBuilder {
     const willClose =
       !outlook.unsettled && this.beats.quietTime < 2 * QUIET_TIME && this.beats.closingBeat(this.#seen);
     const expected = willClose ? { ...outlook, unsettled: true } : outlook;
-    if (!isFreePlay || this.#overview?.health.writes !== "ok") return expected;
+    if (!withWorkloadTimers || this.#overview?.health.writes !== "ok") return expected;
     this.#waits ??= lazyWaits.ifLoaded?.(cluster);
     return this.#waits?.addTo(expected, pods, workloads, this.beats.quietTime) ?? expected;
   }

@@ -72,8 +72,8 @@ function leaseExpiries(cluster: Cluster): Micros[] {
 
 const STARTING = new Set<PodView["look"]>(["creating", "pending", "not-ready"]);
 
-/** Most pods exit this soon after their deletion, so a countdown would only flash. */
-const USUAL_EXIT_TIME = 3 * SECOND;
+/** Most pods exit this soon after SIGTERM, so a countdown would only flash. */
+export const USUAL_EXIT_TIME = 3 * SECOND;
 
 function reasonOf({ name, container, start }: TimerView, now: Micros): WaitReason | undefined {
   if (container !== undefined) return name === "image pull back-off" ? "pull" : "restart";

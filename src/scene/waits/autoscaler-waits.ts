@@ -1,5 +1,6 @@
 /** Finds what each autoscaler waits for. One whose inputs have not changed waits for nothing. */
 import type { Cluster } from "../../cluster/cluster";
+import { objectKey } from "../../kubernetes/api/objects/meta";
 import type { HorizontalPodAutoscaler } from "../../kubernetes/api/types";
 import { SYNC_PERIOD } from "../../kubernetes/controllers/podautoscaler/horizontal";
 import { scaleHistories, type ScaleHistory } from "../../kubernetes/controllers/podautoscaler/limits";
@@ -47,7 +48,8 @@ export class AutoscalerWaits {
     if (recorded.horizontalPodAutoscalers.size === 0) return [];
     const manager = managerOf(this.#cluster);
     const syncs = nextSyncs(manager, "horizontal-pod-autoscaler-controller");
-    return [...recorded.horizontalPodAutoscalers].flatMap(([key, autoscaler]) => {
+    return [...recorded.horizontalPodAutoscalers.values()].flatMap((autoscaler) => {
+      const key = objectKey(autoscaler);
       const measuredAt = this.#changedAt(key, autoscaler, workloads) + METRICS_DELAY;
       const nextSync = syncs.get(key);
       if (nextSync === undefined) return [];

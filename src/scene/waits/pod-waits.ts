@@ -5,6 +5,7 @@ import { at } from "../../shared/data/record";
 import { parseTime } from "../../shared/time/time";
 import type { PodView } from "../model/pods";
 import type { Wait } from "../model/timers";
+import { USUAL_EXIT_TIME } from "../narration/outlook";
 
 const probeWaits = ({ spec, status }: Pod): Wait[] =>
   spec.containers.flatMap(({ name, startupProbe, readinessProbe }) => {
@@ -22,7 +23,10 @@ function preStopWaits({ spec }: Pod, { timers }: PodView): Wait[] {
   const sleeps = spec.containers.map((container) =>
     Number(at(container, "lifecycle.preStop.sleep.seconds") ?? 0),
   );
-  return grace ? [{ reason: "pre-stop", end: grace.start + Math.max(...sleeps) * SECOND }] : [];
+  const sleep = Math.max(...sleeps) * SECOND;
+  if (!grace || sleep === 0) return [];
+  const end = grace.start + sleep;
+  return [{ reason: "pre-stop", end }, { end: end + USUAL_EXIT_TIME }];
 }
 
 export function podWaits(pod: Pod, view: PodView): Wait[] {

@@ -66,7 +66,11 @@ export class WorkloadWaits {
     const key = `${namespace}/${name}`;
     if (kind === "Job") {
       const { failed, active } = jobs.get(key)?.status ?? {};
-      return failed && !active ? [{ reason: "job-back-off", end: this.#nextSync(kind, key) }] : [];
+      const end = this.#nextSync(kind, key);
+      // The controller also delays each sync by up to a second, to batch the changes of pods.
+      return failed && !active && end > this.#cluster.kernel.now + SECOND
+        ? [{ reason: "job-back-off", end }]
+        : [];
     }
     const set = (kind === "StatefulSet" ? statefulSets : kind === "DaemonSet" ? daemonSets : undefined)?.get(
       key,

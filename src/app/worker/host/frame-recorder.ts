@@ -33,6 +33,8 @@ export interface FrameData {
 export class FrameRecorder implements PlaybackObserver {
   /** The user is waiting for a terminal command to finish. */
   awaited = false;
+  /** The outlook includes the timers of workloads. */
+  skipsWaits = false;
   changes = 0;
   /** False if the owner calls `afterEvent`, because another recorder has the kernel's hook. */
   hasKernelHook = true;
@@ -40,7 +42,6 @@ export class FrameRecorder implements PlaybackObserver {
   readonly #builder: SceneBuilder;
   readonly #collector: BeatCollector;
   #mode: BeatMode = "newest";
-  #isFreePlay = false;
   #passed: Moment[] = [];
   #last: Micros = 0;
   #lastFact = 0;
@@ -98,7 +99,6 @@ export class FrameRecorder implements PlaybackObserver {
   setMode(mode: BeatMode, shown?: ShownKinds): void {
     this.#builder.beats.condense(mode === "queued" ? shown : undefined);
     this.#mode = mode;
-    this.#isFreePlay = shown !== undefined;
     if (this.hasKernelHook) this.#cluster.kernel.afterEvent = this.#collects ? this.afterEvent : undefined;
     if (!this.#collects) this.#collector.windowEnd = undefined;
   }
@@ -135,7 +135,7 @@ export class FrameRecorder implements PlaybackObserver {
 
   outlook(): Outlook & Pick<Wait, "reason"> {
     return {
-      ...this.#builder.outlook(this.#isFreePlay),
+      ...this.#builder.outlook(this.skipsWaits),
       awaited: this.awaited,
       omittedAt: this.#builder.beats.omittedAt,
     };

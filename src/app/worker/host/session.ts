@@ -361,6 +361,7 @@ export class Session {
   #updateBeatMode(): void {
     const { playing, pace, override, chosen } = this.pacer;
     this.#skipsBeats = this.#fastForward.isSet || (this.#skipsBeats && !playing);
+    if (this.#recorder) this.#recorder.skipsWaits = override.skipsWaits === true;
     const own = this.#skipsBeats || pace.mode !== "director" ? "newest" : "queued";
     this.#recorder?.setMode(
       this.#classSync.isFollowing ? "mirrored" : own,

@@ -22,7 +22,7 @@ class Player {
   constructor(config: Partial<ClusterConfig> = {}) {
     this.send({ t: "init", config: { ...CONFIG, ...config } });
     this.send({ t: "play" });
-    this.send({ t: "override", override: { condenses: true } });
+    this.send({ t: "override", override: { condenses: true, skipsWaits: true } });
     this.session.frame(0);
   }
 
@@ -32,7 +32,7 @@ class Player {
 
   /** Acts, and plays until the story is over. @returns its beats and countdowns in order, and its time without beats */
   play(action: string | Command): { events: string[]; waitedMs: number } {
-    if (typeof action === "string") this.send({ t: "shell", session: action, line: action, width: 80 });
+    if (typeof action === "string") this.send({ t: "shell", session: "1", line: action, width: 80 });
     else this.send({ t: "command", command: action });
     const events: string[] = [];
     let waitedMs = 0;

@@ -8,6 +8,8 @@
 /** Describes pending activity; times are virtual microseconds. */
 export interface Outlook {
   readonly until: number | undefined;
+  /** The kind of timer. Its first wait is never shortened. */
+  readonly reason?: string | undefined;
   /** The timer is one of many in an operation that ends, such as the probe delay of each pod in a rollout. */
   readonly isStep?: boolean;
   readonly unsettled: boolean;
@@ -68,6 +70,7 @@ export class Director {
   #unsettledMs = 0;
   /** Waits since the last beat. */
   #waits = 0;
+  readonly #shownReasons = new Set<string | undefined>([undefined]);
 
   /** True while virtual time is paused for a beat. */
   get holding(): boolean {
@@ -138,7 +141,7 @@ export class Director {
   }
 
   /** Virtual seconds per wall second for the next tick. */
-  speed(now: number, { until, isStep, unsettled, omittedAt = 0, ...outlook }: Outlook): number {
+  speed(now: number, { until, reason, isStep, unsettled, omittedAt = 0, ...outlook }: Outlook): number {
     const awaited = this.skipsIdle || outlook.awaited === true;
     if (this.realTime && !awaited) return 1;
     const rising = Math.min(MAX_SPEED, INITIAL_SPEED * 2 ** (this.#unsettledMs / DOUBLING_INTERVAL_MS));
@@ -146,7 +149,8 @@ export class Director {
       if (until !== this.#waitEnd) {
         this.#waitEnd = until;
         const isNextStep = isStep === true && this.#waits > 0;
-        const isRepeat = this.#isRepeat || isNextStep;
+        const isRepeat = (this.#isRepeat || isNextStep) && this.#shownReasons.has(reason);
+        this.#shownReasons.add(reason);
         this.#waits += isNextStep ? STEP_SHARE : 1;
         this.#rate = Math.max(1, (until - now) / 1000 / WAIT_MS[isRepeat ? "repeat" : "default"]);
       }

@@ -95,6 +95,8 @@ export interface ClockOverride {
   readonly held?: boolean;
   /** No lesson, slide or tour sets the pace, so unless the user pauses, steps merge and repeats play quickly. */
   readonly condenses?: boolean;
+  /** In any view of the user's own cluster, automatic speed also skips the timers of workloads. */
+  readonly skipsWaits?: boolean;
 }
 
 interface TypedLine {

@@ -20,6 +20,7 @@ function overrideOf(requests: readonly ClockOverride[]): ClockOverride {
     ...(pace && { pace }),
     ...(requests.some(({ held }) => held) && { held: true }),
     ...(requests.some(({ condenses }) => condenses) && { condenses: true }),
+    ...(requests.some(({ skipsWaits }) => skipsWaits) && { skipsWaits: true }),
   };
 }
 
