@@ -88,12 +88,12 @@ function flightOf(stages: Stages, from: Micros, { at: time, until = time }: Capt
 }
 
 /** Empty if the beat is about no message, or the cluster has forgotten them. */
-export function flightsOf({ kernel, config }: Cluster, beat: CaptionView): Flight[] {
+export function flightsOf({ kernel, config, recorded }: Cluster, beat: CaptionView): Flight[] {
   const { rounds: log, trace, now } = kernel;
   const [fact, round] = [trace.fact(beat.id), log?.roundByFact.get(beat.id)];
   if (!log || !fact) return [];
   const request = round instanceof RequestRound ? round : undefined;
-  const reason = reasonOf(beat, request?.caller ?? round);
+  const reason = reasonOf(beat, request?.caller ?? round, recorded);
   const actor = request?.client.id ?? beat.path?.[0] ?? "";
   const withReason = (flight: Flight): Flight =>
     reason ? { ...flight, reason: { ...reason, actor } } : flight;

@@ -20,6 +20,8 @@ export interface Leg {
 /** Why an actor acts, from what it knows. */
 export type ActorReason =
   | { readonly key: "pods" | "replicas" | "endpoints"; readonly want: number; readonly have: number }
+  /** In a rollout, the numbers are those of one ReplicaSet, and differ from the Deployment's. */
+  | { readonly key: "old-set" | "new-set"; readonly want: number; readonly before?: number }
   | { readonly key: "best-node" | "tied-node" | "only-node"; readonly node: string }
   | { readonly key: "expired"; readonly seconds: number }
   | {

@@ -1,6 +1,11 @@
 /** German messages for the tokens on the map, and for their actors' reasons. */
 import type { Translations } from "../text";
 
+const setReason =
+  (age: string) =>
+  (want: number, before?: number): string =>
+    `${age} ReplicaSet ${before === undefined ? "will" : `${before} →`} ${want}`;
+
 export const tokens: Pick<Translations["text"], "tokens"> = {
   tokens: {
     labels: {
@@ -15,6 +20,8 @@ export const tokens: Pick<Translations["text"], "tokens"> = {
       pods: (want, have) => `will ${want}, sieht ${have}`,
       replicas: (want, have) => `ReplicaSet ${have} → ${want}`,
       endpoints: (want, have) => `${want} bereit, ${have} gelistet`,
+      "old-set": setReason("altes"),
+      "new-set": setReason("neues"),
       "best-node": (node) => `${node} passt am besten`,
       "tied-node": (node) => `Gleichstand: ${node}`,
       "only-node": (node) => `nur ${node} passt`,

@@ -1,4 +1,10 @@
 /** English messages for the tokens on the map, and for their actors' reasons. */
+
+const setReason =
+  (age: string) =>
+  (want: number, before?: number): string =>
+    `${age} ReplicaSet ${before === undefined ? "wants" : `${before} →`} ${want}`;
+
 export const tokens = {
   tokens: {
     labels: {
@@ -13,6 +19,8 @@ export const tokens = {
       pods: (want: number, have: number) => `wants ${want}, sees ${have}`,
       replicas: (want: number, have: number) => `ReplicaSet ${have} → ${want}`,
       endpoints: (want: number, have: number) => `${want} ready, ${have} listed`,
+      "old-set": setReason("old"),
+      "new-set": setReason("new"),
       "best-node": (node: string) => `${node} scores best`,
       "tied-node": (node: string) => `${node} wins a tie`,
       "only-node": (node: string) => `only ${node} fits`,

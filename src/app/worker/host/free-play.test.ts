@@ -180,6 +180,18 @@ it("explains the first pod of a release, and plays the others quickly", () => {
   expect(created.map(({ beat }) => beat.repeat)).toEqual([undefined, "middle", "middle"]);
 });
 
+it("says in a release whether the old or the new ReplicaSet is meant", () => {
+  const reasons = play(container({ image: "kubarium/web:2.0" }))
+    .flatMap(({ beat }) => beat.flights ?? [])
+    .flatMap(({ reason }) => (reason && "want" in reason && reason.key !== "endpoints" ? reason : []));
+  expect(reasons.slice(0, 3)).toMatchObject([
+    { key: "new-set", want: 1 },
+    { key: "old-set", before: 3, want: 2 },
+    { key: "old-set", want: 2 },
+  ]);
+  expect(new Set(reasons.map(({ key }) => key))).toEqual(new Set(["new-set", "old-set"]));
+});
+
 it("holds a worker's power cut only briefly, since its users' requests have still to fail", () => {
   const [cut, users] = play(power("power-off", "worker-2"));
   expect([cut!.beat.key, users!.beat.key]).toEqual(["power-lost", "users-fail"]);

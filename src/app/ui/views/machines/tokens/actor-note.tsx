@@ -12,7 +12,8 @@ import type { StageGeometry } from "../wires/routes";
 
 function reasonText(reason: ActorReason): string {
   const words = text.tokens.reasons;
-  if ("want" in reason) return words[reason.key](reason.want, reason.have);
+  if ("have" in reason) return words[reason.key](reason.want, reason.have);
+  if ("want" in reason) return words[reason.key](reason.want, reason.before);
   if ("node" in reason) return words[reason.key](reason.node);
   return "seconds" in reason ? words[reason.key](reason.seconds) : words[reason.key];
 }
