@@ -68,7 +68,7 @@ export interface ProblemValues extends LinkValues {
   "master-leaving": OnHost;
   /** A learner that no running procedure will promote. */
   "etcd-learner": OnHost;
-  /** `others` is the number of hosts that `host` cannot reach, and `other` is the first of them. */
+  /** `others` counts the masters and workers that `host` cannot reach. `other` is the first, or else another peer. */
   "link-cut": OnHost & Readonly<{ other: string; others: number }>;
   "component-down": OnHost & Named;
   "component-frozen": OnHost & Named;

@@ -1,8 +1,18 @@
-/** Adds to a caption the causes that its own fact does not hold: a node's taints, or an existing ReplicaSet. */
+/** Adds to a caption the causes that its own fact does not hold: a node's taints, or an earlier revision. */
 import { parseTime } from "../../shared/time/time";
 import { controllerOf, findCondition } from "../../kubernetes/api/objects/meta";
 import { sameTemplate } from "../../kubernetes/api/objects/pod-template";
-import type { ApiObject, Deployment, Node, Pod, Taint } from "../../kubernetes/api/types";
+import { templateOf } from "../../kubernetes/api/objects/revision-data";
+import type {
+  ApiObject,
+  ControllerRevision,
+  DaemonSet,
+  Deployment,
+  Node,
+  Pod,
+  StatefulSet,
+  Taint,
+} from "../../kubernetes/api/types";
 import { allowedStay } from "../../kubernetes/controllers/nodes/taint-eviction";
 import type { Recorded } from "../../cluster/recorded";
 import type { Cluster } from "../../cluster/cluster";
@@ -19,6 +29,10 @@ export const MAX_FACT_AGE = 2 * SECOND;
 const isNode = (object: ApiObject | undefined): object is Node => object?.kind === "Node";
 const isPod = (object: ApiObject | undefined): object is Pod => object?.kind === "Pod";
 const isDeployment = (object: ApiObject | undefined): object is Deployment => object?.kind === "Deployment";
+const isRevision = (object: ApiObject | undefined): object is ControllerRevision =>
+  object?.kind === "ControllerRevision";
+const isRevised = (object: ApiObject | undefined): object is StatefulSet | DaemonSet =>
+  object?.kind === "StatefulSet" || object?.kind === "DaemonSet";
 
 const isReady = ({ status }: Node): boolean => findCondition(status.conditions, "Ready")?.status === "True";
 const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
@@ -44,6 +58,8 @@ export class CaptionCauses {
   readonly #nodes = new Map<string, Node>();
   /** The true time at which each node last stopped being Ready. */
   readonly #notReadySince = new Map<string, Micros>();
+  /** The revisions of StatefulSets and DaemonSets as of that fact, by UID. */
+  readonly #revisions = new Map<string, ControllerRevision>();
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -73,18 +89,28 @@ export class CaptionCauses {
       return isMaster ? { ...caption, values: { ...caption.values, isMaster } } : caption;
     }
     if (fact.kind !== "object") return caption;
-    const { next } = fact.data;
+    const { prev, next } = fact.data;
     // Evicted pods soon disappear, except from a node whose kubelet cannot confirm it.
     if (caption?.key === "node-tainted" && isNode(next) && (isRecent || !isReady(next)))
       return { ...caption, values: { ...caption.values, ...this.#firstEviction(next) } };
     if (caption?.key === "pods-evicted" && isPod(next))
       return { ...caption, values: { ...caption.values, ...this.#evictionCause(next, fact.at) } };
-    const isUpdate = caption?.key === "deployment-image" || caption?.key === "workload-updated";
-    if (isUpdate && isDeployment(next) && !caption.values.update)
-      return this.#hasReplicaSet(next, fact.at)
-        ? { ...caption, values: { ...caption.values, update: "rollback" } }
-        : caption;
-    return caption;
+    if (isRevision(next)) this.#revisions.set(next.metadata.uid, next);
+    else if (isRevision(prev)) this.#revisions.delete(prev.metadata.uid);
+    if (caption?.key !== "deployment-image" && caption?.key !== "workload-updated") return caption;
+    const { values } = caption;
+    if (isDeployment(next) && this.#hasReplicaSet(next, fact.at))
+      return { ...caption, values: { update: "rollback", ...values, isRollback: true } };
+    return isRevised(next) && this.#hasRevision(next)
+      ? { ...caption, values: { ...values, isRollback: true } }
+      : caption;
+  }
+
+  #hasRevision({ metadata, spec }: StatefulSet | DaemonSet): boolean {
+    return [...this.#revisions.values()].some(
+      (revision) =>
+        controllerOf(revision)?.uid === metadata.uid && sameTemplate(templateOf(revision), spec.template),
+    );
   }
 
   #trackNode({ at, data: { prev, next } }: Fact<"object">): void {

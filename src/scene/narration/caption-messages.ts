@@ -116,7 +116,12 @@ export type ImageUpdate =
 type WorkloadWrite = OfWorkload & OfActor & { readonly kind?: string };
 type Scaled = WorkloadWrite & { readonly want: number; readonly before: number };
 /** `update` is set unless a rolling update to a new revision begins. `empty`: no pods are desired. */
-type Updated = WorkloadWrite & { readonly images: string; readonly update?: ImageUpdate };
+type Updated = WorkloadWrite & {
+  readonly images: string;
+  readonly update?: ImageUpdate;
+  /** The template is that of an earlier revision, whichever command has restored it. */
+  readonly isRollback?: true;
+};
 /** `controller` is the kind and name of the controlling object. */
 type OwnerChange = OfActor & {
   readonly kind: string;

@@ -59,6 +59,7 @@ const KIND_VALUES: ReadonlySet<string> = new Set([
   "component",
   "fault",
   "isMaster",
+  "isRollback",
   "kind",
   "probe",
   "processes",

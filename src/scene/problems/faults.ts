@@ -49,7 +49,7 @@ export function addFaultProblems(input: ProblemInput, { actual }: ProblemCollect
 }
 
 /** Attributes each cut link to the host with more cut links, so that an isolated machine is one problem. */
-function addCuts({ links }: ProblemInput, actual: ProblemCollector["actual"]): void {
+function addCuts({ links, hosts }: ProblemInput, actual: ProblemCollector["actual"]): void {
   // Sorted, because the order of the views depends on when each was first seen.
   const cuts = [...links.values()]
     .filter(({ cutAB, cutBA }) => cutAB || cutBA)
@@ -61,7 +61,8 @@ function addCuts({ links }: ProblemInput, actual: ProblemCollector["actual"]): v
     peersOf(b).push(a);
   }
   for (const host of new Set(cuts.map(({ a, b }) => (peersOf(a).length > peersOf(b).length ? a : b)))) {
-    const values = { host, other: peersOf(host)[0] ?? "", others: peersOf(host).length };
+    const machines = peersOf(host).filter((id) => ["master", "worker"].includes(hosts.get(id)?.kind ?? ""));
+    const values = { host, other: machines[0] ?? peersOf(host)[0] ?? "", others: machines.length };
     actual.push({ key: "link-cut", values, severity: "error", subject: { kind: "host", id: host } });
   }
 }

@@ -112,7 +112,7 @@ export const problems: ProblemMessages = {
   "node-starting": ({ host }) => `${host} startet`,
   "link-cut": ({ host, other, others }) => {
     const peer = other === "load-balancer" ? "vom API-Load-Balancer" : `von ${other}`;
-    return `${host} ist ${others === 1 ? peer : `von ${others} Hosts`} getrennt`;
+    return `${host} ist ${others <= 1 ? peer : `von ${others} Maschinen`} getrennt`;
   },
   "component-down": ({ name, host }) => `${name} läuft nicht auf ${host}`,
   "component-frozen": ({ name, host }) => `${name} ist auf ${host} eingefroren`,

@@ -57,7 +57,7 @@ export const failureText: (cause: FailureCause) => string = failureFormatter(htt
 function lostText({ lostRequests: lost }: CaptionMessages["deployments-done"]): string {
   if (!lost) return "";
   return (
-    `${plural(lost.count, "Anfrage ist", "Anfragen sind")} gescheitert: ` +
+    `Während der Änderung ${lost.count === 1 ? "scheiterte" : "scheiterten"} ${plural(lost.count, "Anfrage", "Anfragen")}: ` +
     "Ein Pod endete, während er noch Anfragen bekam. " +
     (lost.hasHook ? "Prüfe, ob sein preStop-Hook lange genug wartet." : captionAdvice.preStopHook())
   );
@@ -112,12 +112,14 @@ const made: Formatter<"workload-made"> = ({ kind, name, want, by }) =>
 const scaled: Formatter<"workload-scaled"> = ({ name, want, before, by }, byAutoscaler) =>
   `${name}: ${wants(byAutoscaler ? AUTOSCALER : by)} jetzt ${plural(want, "Pod", "Pods")} statt ${before}.`;
 
-const updated: Formatter<"workload-updated"> = ({ name, images, update, edit }) => {
+const updated: Formatter<"workload-updated"> = ({ name, images, update, edit, isRollback }) => {
   const list = images.split(", ").map((image) => `das Image ${image}`);
   return [
-    edit === "restart"
-      ? `${name} soll neu starten.`
-      : `${name} bekommt ${edit ? "ein neues Pod-Template" : listed(list, "Images")}.`,
+    isRollback
+      ? `Rollback: ${name} bekommt wieder ${edit ? "ein früheres Pod-Template" : listed(list, "Images")}.`
+      : edit === "restart"
+        ? `${name} soll neu starten.`
+        : `${name} bekommt ${edit ? "ein neues Pod-Template" : listed(list, "Images")}.`,
     UPDATES[update ?? "rolling"],
   ];
 };

@@ -18,6 +18,6 @@ export const causes: CauseMessages = {
   bug: "This is a bug in Kubarium.",
   budget: ({ ready, want }) => `It needs ${plural(want, "healthy pod")} and has ${ready}.`,
   mount: (object) => `The mount of the ${object} still fails.`,
-  lostRequests: (count) => `${plural(count, "request")} failed at a terminating pod.`,
+  lostRequests: (count) => `During this change, ${plural(count, "request")} failed at a terminating pod.`,
   remaining: remainingText,
 };

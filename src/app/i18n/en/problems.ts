@@ -113,7 +113,7 @@ export const problems: ProblemMessages = {
   "node-starting": ({ host }) => `${host} is starting`,
   "link-cut": ({ host, other, others }) => {
     const peer = other === "load-balancer" ? "the API load balancer" : other;
-    return `${host} is cut off from ${others === 1 ? peer : `${others} hosts`}`;
+    return `${host} is cut off from ${others <= 1 ? peer : `${others} machines`}`;
   },
   "component-down": ({ name, host }) => `${name} is down on ${host}`,
   "component-frozen": ({ name, host }) => `${name} is frozen on ${host}`,

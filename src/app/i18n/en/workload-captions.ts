@@ -53,7 +53,7 @@ export const failureText: (cause: FailureCause) => string = failureFormatter(htt
 function lostText({ lostRequests: lost }: CaptionMessages["deployments-done"]): string {
   if (!lost) return "";
   return (
-    `${plural(lost.count, "request has", "requests have")} failed, ` +
+    `During this change, ${plural(lost.count, "request")} failed, ` +
     "because a pod shut down while it still got traffic. " +
     (lost.hasHook ? "Check whether its preStop hook waits long enough." : captionAdvice.preStopHook())
   );
@@ -120,12 +120,14 @@ const scaled: Formatter<"workload-scaled"> = ({ kind, name, want, before, by }, 
   `${actor(byAutoscaler ? AUTOSCALER : by)} scaled ${titled(name, kind)} from ${before} to ` +
   `${plural(want, kind === "Job" ? "parallel pod" : "replica")}.`;
 
-const updated: Formatter<"workload-updated"> = ({ name, images, update, edit }) => {
+const updated: Formatter<"workload-updated"> = ({ name, images, update, edit, isRollback }) => {
   const list = images.split(", ").map((image) => `the image ${image}`);
   return [
     edit === undefined
-      ? `${name} is updated to ${listed(list, "images")}.`
-      : `${name} ${edit === "restart" ? "is marked for a restart" : "has a new pod template"}.`,
+      ? `${name} is ${isRollback ? "rolled back" : "updated"} to ${listed(list, "images")}.`
+      : isRollback
+        ? `${name} is rolled back to an earlier pod template.`
+        : `${name} ${edit === "restart" ? "is marked for a restart" : "has a new pod template"}.`,
     UPDATES[update ?? "rolling"],
   ];
 };

@@ -237,6 +237,29 @@ function apply(kind: string, name: string, replicas = "replicas: 2,"): string {
   return `echo '---\n${object}' | kubectl apply -f -`;
 }
 
+describe("a return to an earlier template", () => {
+  const stage = new Stage({ workload: "none", traffic: 0 });
+
+  it.each(["Deployment", "StatefulSet", "DaemonSet"])(
+    "is a rollback of a %s, whichever command makes it",
+    (kind) => {
+      const first = (line: string): string | undefined => stage.type(line, 4)[0];
+      const name = kind.toLowerCase();
+      first(apply(kind, name, kind === "DaemonSet" ? "" : "replicas: 1,"));
+      const setImage = `kubectl set image ${kind}/${name} c=nginx:1.28`;
+      expect(first(setImage)).toContain("is updated to the image nginx:1.28.");
+      expect(first(`kubectl rollout undo ${kind}/${name}`)).toContain(
+        "is rolled back to the image nginx:1.27.",
+      );
+      expect(first(setImage)).toContain("is rolled back to the image nginx:1.28.");
+      expect(first(`kubectl set env ${kind}/${name} A=1`)).toContain("has a new pod template.");
+      expect(first(`kubectl set env ${kind}/${name} A-`)).toContain(
+        "is rolled back to an earlier pod template.",
+      );
+    },
+  );
+});
+
 describe("a workload's story", () => {
   const stage = new Stage({ workload: "none", traffic: 0 });
   const ends = (line: string, seconds = 15): string => {
@@ -343,7 +366,7 @@ describe("failed requests", () => {
     expect(failures).toBeGreaterThan(1);
     expect(stage.scene.beat && captionToString(stage.scene.beat)).toMatch(
       new RegExp(
-        `^web is as desired.* ${failures} requests have failed, because a pod shut down.*preStop hook`,
+        `^web is as desired.* During this change, ${failures} requests failed, because a pod shut down.*preStop hook`,
       ),
     );
   });

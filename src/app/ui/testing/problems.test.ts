@@ -208,7 +208,7 @@ describe("machines and components", () => {
     [
       { type: "cut", a: "worker-1", b: "*", direction: "both" },
       { type: "heal", a: "worker-1", b: "*" },
-      "worker-1 is cut off from 6 hosts",
+      "worker-1 is cut off from 2 machines",
     ],
     [
       { type: "stop-component", host: "worker-1", component: "kubelet" },

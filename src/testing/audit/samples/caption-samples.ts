@@ -247,7 +247,8 @@ export const CAPTION_SAMPLES: { readonly [Key in CaptionKey]: readonly CaptionMe
   "deployment-scaled": [{ name, before: 3, want: 4 }],
   "deployment-image": [
     UPDATE,
-    ...(["rollback", "recreate", "paused", "empty"] as const).map((update) => ({ ...UPDATE, update })),
+    { ...UPDATE, update: "rollback", isRollback: true },
+    ...(["recreate", "paused", "empty"] as const).map((update) => ({ ...UPDATE, update })),
   ],
   "deployments-done": [
     {

@@ -146,7 +146,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
         : [suspend(kind, true), wait(15), suspend(kind, false)],
   },
   rollback: {
-    step: /is updated to the image kubarium\/web:1/,
+    step: /is rolled back to the image kubarium\/web:1/,
     kinds: ROLLING,
     moves: (kind) => [update(kind), wait(10), rollout("undo", kind)],
   },
