@@ -1,6 +1,7 @@
 /** Finds the timers for which the user's workloads wait. */
 import type { Cluster } from "../../cluster/cluster";
 import { objectKey } from "../../kubernetes/api/objects/meta";
+import { untilDeadline } from "../../kubernetes/controllers/deployment/progress";
 import { MINUTE, SECOND, type Micros } from "../../machine/kernel/time";
 import { parseTime } from "../../shared/time/time";
 import type { PodView } from "../model/pods";
@@ -87,8 +88,13 @@ export class WorkloadWaits {
   /** A rollout's deadline, or a CronJob's first run. Later runs are like the first, and never end. */
   #dueOf({ kind, namespace, name, progress, rolling, cron }: WorkloadView): Wait[] {
     const key = `${namespace}/${name}`;
-    if (kind === "Deployment" && rolling && progress.state === "progressing")
-      return [{ reason: "progress-deadline", end: this.#nextSync(kind, key) }];
+    const isRolling = kind === "Deployment" && rolling && progress.state === "progressing";
+    const deployment = isRolling ? this.#cluster.recorded.deployments.get(key) : undefined;
+    if (deployment) {
+      // The controller's next sync may be that of an earlier deadline.
+      const deadline = untilDeadline(deployment, deployment.status, 0);
+      return deadline === undefined ? [] : [{ reason: "progress-deadline", end: deadline + SECOND }];
+    }
     const cronJob = cron?.nextRunAt === undefined ? undefined : this.#cluster.recorded.cronJobs.get(key);
     if (!cronJob || cronJob.status.lastScheduleTime) return [];
     const end = this.#nextSync(kind, key);
