@@ -120,7 +120,7 @@ type Updated = WorkloadWrite & {
   readonly images: string;
   readonly update?: ImageUpdate;
   /** The template is that of an earlier revision, whichever command has restored it. */
-  readonly isRollback?: true;
+  readonly isRollback?: boolean;
 };
 /** `controller` is the kind and name of the controlling object. */
 type OwnerChange = OfActor & {
