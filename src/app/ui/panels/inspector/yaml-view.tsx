@@ -107,8 +107,8 @@ export function YamlView({ object, label, whatIfHandlers }: YamlViewProps): Reac
       translate="no"
       className={clsx(
         "mono text-xs/[1.45] font-normal whitespace-pre-wrap wrap-anywhere",
-        // The inspector is enlarged while presenting, which the zoom takes back.
-        "min-[900px]:in-data-slide:text-slide-sm/[1.2] min-[900px]:in-data-slide:[zoom:0.61]",
+        // The inspector is enlarged while presenting, which the zoom takes back. The anchor keeps the panel's units.
+        "min-[900px]:in-data-slide:text-slide-sm/[1.2] min-[900px]:in-data-slide:*:not-empty:[zoom:0.61]",
       )}
       aria-label={label}
       data-yaml
