@@ -41,7 +41,7 @@ test("no bar covers the title or the caption, and Undo returns to the step", asy
 
   await page.locator("[data-slide-title]").tap();
   await page.locator(".power").last().tap();
-  await expect(page.locator(".offers")).toBeAttached();
+  await expect(page.locator("[data-control=undo]")).toBeAttached();
   await expectUncovered();
 
   await page.locator("[data-control=undo]").tap();

@@ -24,6 +24,8 @@ test("one click powers off a worker, and captions narrate the recovery in order"
   await expect(page.locator("[data-wire=endpoint]")).toHaveCount(3);
   await expect(page.locator("[data-wire=endpoint].broken")).toHaveCount(1);
   await page.keyboard.press("p");
+  // Playing on would race with the checks.
+  await page.evaluate(() => window.kubarium.pause());
   let first: readonly string[] | undefined;
   for (const key of [
     "node-silent",
@@ -33,6 +35,7 @@ test("one click powers off a worker, and captions narrate the recovery in order"
     "pods-placed",
     "pods-found",
     "pods-ready",
+    "endpoints-added",
     "deployments-done",
   ]) {
     await expect(captionFor(page, key)).toBeVisible();
