@@ -183,10 +183,7 @@ export class SceneBuilder {
     return Boolean(this.#checkedProblems?.length || this.#seen?.problems.length);
   }
 
-  /**
-   * The expected changes, as of the latest frame.
-   * @param withWorkloadTimers adds the timers of workloads, for which a lesson or a slide sets its own pace
-   */
+  /** The expected changes, as of the latest frame. Lessons and slides leave out the timers of workloads. */
   outlook(withWorkloadTimers = false): Outlook {
     const includesSystem = this.narratesSystemPods || this.#system.isRelevant(!this.drawn);
     const isAwaited = (view: { readonly namespace: string }): boolean =>
@@ -199,10 +196,8 @@ export class SceneBuilder {
       (pod) => isAwaited(pod) && !(isBlocked && pod.node === ""),
     );
     const workloads = isBlocked ? [] : [...this.#tables.workloads.values()].filter(isAwaited);
-    const usual = outlookOf(cluster, this.#health, pods, workloads, {
-      ...afterFaults,
-      unsettled: afterFaults.unsettled || (!isBlocked && this.#traffic.expectsFirstUser),
-    });
+    const unsettled = afterFaults.unsettled || (!isBlocked && this.#traffic.expectsFirstUser);
+    const usual = outlookOf(cluster, this.#health, pods, workloads, { ...afterFaults, unsettled });
     const outlook = isActive ? withStartStop(usual, cluster, this.#health, this.#startStop) : usual;
     const willClose =
       !outlook.unsettled && this.beats.quietTime < 2 * QUIET_TIME && this.beats.closingBeat(this.#seen);

@@ -22,7 +22,7 @@ import type { WorkloadView } from "../model/workloads";
 export interface Outlook {
   /** End of the next relevant timer, or undefined if there is none. */
   readonly until: Micros | undefined;
-  /** What that timer is for, if it deserves a countdown. */
+  /** The purpose of that timer, if it deserves a countdown. */
   readonly reason?: WaitReason | undefined;
   /** The timer is one of many in an operation that ends. */
   readonly isStep?: boolean;
@@ -73,12 +73,12 @@ function leaseExpiries(cluster: Cluster): Micros[] {
 const STARTING = new Set<PodView["look"]>(["creating", "pending", "not-ready"]);
 
 /** Most pods exit this soon after SIGTERM, so a countdown would only flash. */
-export const USUAL_EXIT_TIME = 3 * SECOND;
+export const EXIT_DELAY = 3 * SECOND;
 
 function reasonOf({ name, container, start }: TimerView, now: Micros): WaitReason | undefined {
   if (container !== undefined) return name === "image pull back-off" ? "pull" : "restart";
   if (name === "toleration") return "eviction";
-  return now > start + USUAL_EXIT_TIME ? "grace-period" : undefined;
+  return now > start + EXIT_DELAY ? "grace-period" : undefined;
 }
 
 export function outlookOf(

@@ -35,7 +35,7 @@ function heldWait(
 
 export class AutoscalerWaits {
   readonly #cluster: Cluster;
-  /** What each autoscaler's result depends on, and when that last changed. */
+  /** The inputs of each autoscaler's result, and when they last changed. */
   readonly #inputs = new Map<string, { readonly text: string; readonly changedAt: Micros }>();
 
   constructor(cluster: Cluster) {

@@ -5,7 +5,7 @@ import { at } from "../../shared/data/record";
 import { parseTime } from "../../shared/time/time";
 import type { PodView } from "../model/pods";
 import type { Wait } from "../model/timers";
-import { USUAL_EXIT_TIME } from "../narration/outlook";
+import { EXIT_DELAY } from "../narration/outlook";
 
 const probeWaits = ({ spec, status }: Pod): Wait[] =>
   spec.containers.flatMap(({ name, startupProbe, readinessProbe }) => {
@@ -26,7 +26,7 @@ function preStopWaits({ spec }: Pod, { timers }: PodView): Wait[] {
   const sleep = Math.max(...sleeps) * SECOND;
   if (!grace || sleep === 0) return [];
   const end = grace.start + sleep;
-  return [{ reason: "pre-stop", end }, { end: end + USUAL_EXIT_TIME }];
+  return [{ reason: "pre-stop", end }, { end: end + EXIT_DELAY }];
 }
 
 export function podWaits(pod: Pod, view: PodView): Wait[] {

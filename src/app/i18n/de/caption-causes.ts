@@ -20,6 +20,7 @@ export const causes: CauseMessages = {
     `Es verlangt ${plural(want, "bereiten Pod", "bereite Pods")} und hat ${ready}.`,
   mount: (object) => `Der Mount von ${object} scheitert weiterhin.`,
   lostRequests: (count) =>
-    `Bei der Änderung ${count === 1 ? "scheiterte" : "scheiterten"} ${plural(count, "Anfrage", "Anfragen")} an einem endenden Pod.`,
+    `Bei der Änderung ${count === 1 ? "scheiterte" : "scheiterten"} ` +
+    `${plural(count, "Anfrage", "Anfragen")} an einem endenden Pod.`,
   remaining: remainingText,
 };

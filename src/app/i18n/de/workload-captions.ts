@@ -57,7 +57,8 @@ export const failureText: (cause: FailureCause) => string = failureFormatter(htt
 function lostText({ lostRequests: lost }: CaptionMessages["deployments-done"]): string {
   if (!lost) return "";
   return (
-    `Während der Änderung ${lost.count === 1 ? "scheiterte" : "scheiterten"} ${plural(lost.count, "Anfrage", "Anfragen")}: ` +
+    `Während der Änderung ${lost.count === 1 ? "scheiterte" : "scheiterten"} ` +
+    `${plural(lost.count, "Anfrage", "Anfragen")}: ` +
     "Ein Pod endete, während er noch Anfragen bekam. " +
     (lost.hasHook ? "Prüfe, ob sein preStop-Hook lange genug wartet." : captionAdvice.preStopHook())
   );

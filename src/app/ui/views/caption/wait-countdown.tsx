@@ -15,8 +15,15 @@ const IN_VIEW: Readonly<Partial<Record<WaitReason, string>>> = {
   pull: ".pod-retry",
 };
 
+/** In a card that is too small, a line wraps out of sight. */
+function isLegible(element: Element): boolean {
+  const { left, top } = element.getBoundingClientRect();
+  const area = element.parentElement?.getBoundingClientRect();
+  return element.checkVisibility() && area !== undefined && left < area.right && top < area.bottom;
+}
+
 const isInView = (selector: string | undefined): boolean =>
-  selector !== undefined && [...document.querySelectorAll(selector)].some((one) => one.checkVisibility());
+  selector !== undefined && [...document.querySelectorAll(selector)].some(isLegible);
 
 function Timer({ reason, end }: { readonly reason: WaitReason; readonly end: number }): ReactNode {
   const [isShown, setIsShown] = useState(!IN_VIEW[reason]);
