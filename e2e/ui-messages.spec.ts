@@ -82,13 +82,15 @@ test("without a quorum, requests for votes are lost, and a write waits at the AP
 }) => {
   await open(page);
   for (const host of ["master-2", "master-3"]) await page.locator(`[data-power=${host}]`).click();
-  await runFor(page, 9);
+  // The load balancer has then closed its connections to those two.
+  await runFor(page, 25);
   await expect(page.locator("[data-etcd-message=vote-request][data-arrow-state=failed]")).toHaveCount(2);
   const log = await watch(page, "[data-token]");
   await page.evaluate(() => window.kubarium.resume());
   await plus(page);
   const write = page.locator("[data-write-state]");
   await expect(write).toBeVisible({ timeout: 20_000 });
+  await page.evaluate(() => window.kubarium.pause());
   await expect(write).toHaveText("replicas: 4 · waits");
   expect((await log()).join("\n")).toMatch(
     /^write workstation\/kubectl master-1\/kube-apiserver .*replicas: 4$/m,
@@ -96,7 +98,6 @@ test("without a quorum, requests for votes are lost, and a write waits at the AP
   const token = (await write.boundingBox())!;
   const server = (await page.locator('[data-process="master-1/kube-apiserver"]').boundingBox())!;
   expect(Math.abs(token.x + token.width / 2 - server.x - server.width / 2)).toBeLessThan(server.width / 2);
-  await page.evaluate(() => window.kubarium.pause());
   await runFor(page, 70);
   await expect(write).toHaveAttribute("data-lost");
 });

@@ -31,7 +31,8 @@ function Vote({ layout, kind, from, to, state }: OnMap & Transfer): ReactNode {
   const [start, , , end] = etcdLane(layout, from, to);
   if (!start || !end || start[0] === end[0]) return null;
   const size = textSizeOf(layout.detail);
-  const side = Math.sign(start[0] - end[0]) * VOTE_OFFSET;
+  // A lost message stays on the wire, beside which a failed machine has its status.
+  const side = state === "lost" ? 0 : Math.sign(start[0] - end[0]) * VOTE_OFFSET;
   const hasLabel = kind === "vote" && start[1] - layout.rows.masters.y >= 2 * size;
   return (
     <Arrow

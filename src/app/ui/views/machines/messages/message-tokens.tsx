@@ -1,12 +1,14 @@
 /** The control plane's messages outside a beat. With reduced motion, each has a highlighted path and stands still. */
 import type { ReactNode } from "react";
+import { afterFirst, firstPart } from "../../../../../shared/text/path";
 import { useReducedMotion } from "../../../core/hooks/use-media";
-import { playbackOf, useCluster } from "../../../core/scene/cluster-store";
+import { currentScene, playbackOf, useCluster } from "../../../core/scene/cluster-store";
 import { Arrow, Arrows } from "../../shared/kit/arrow";
 import type { Point } from "../../shared/kit/geometry";
 import { Token } from "../../shared/kit/token";
 import { useTruth } from "../../shared/use-scene";
 import { textSizeOf } from "../layout/card-plans";
+import { processRect } from "../layout/layout";
 import { tokenRoute } from "../tokens/token-routes";
 import type { Router, StageGeometry } from "../wires/routes";
 import { BEND_RADIUS } from "../wires/wire-paths";
@@ -25,11 +27,22 @@ const standingAtEnd = (points: readonly Point[]): Point[] =>
     [x, y],
   ]);
 
+/** A component on standby does nothing with what it learns, and a master's own kubelet is usually not drawn. */
+function isBystander(layout: StageGeometry, process: string): boolean {
+  const host = firstPart(process);
+  if (!layout.masters.includes(host) || !layout.plans.has(host)) return false;
+  const { name, role } = currentScene()?.hosts[host]?.processes.find(({ id }) => id === process) ?? {};
+  return (role === "standby" && name !== "etcd") || !processRect(layout, host, afterFirst(process));
+}
+
 export function MessageTokens({ layout, route }: MessageTokensProps): ReactNode {
   const truth = useTruth();
   const { tokens, remove } = useMessageTokens(
     // A lost message would give away a failure that the user has to find.
-    (leg) => (truth || !leg.isLost) && tokenRoute(layout, route, leg, false).length > 0,
+    (leg) =>
+      (truth || !leg.isLost) &&
+      ![leg.from, leg.to].some((one) => isBystander(layout, one)) &&
+      tokenRoute(layout, route, leg, false).length > 0,
   );
   const isReduced = useReducedMotion();
   const isPlaying = useCluster((state) => playbackOf(state).playing);
