@@ -1,4 +1,4 @@
-/** What moves on the map outside a beat's flights, with motion on. */
+/** The map's messages outside a beat's flights, with motion on. */
 // Covers: app/ui/views/machines
 import { expect, test, type Page } from "@playwright/test";
 import { loadPage, open, runFor } from "./fixtures/page";

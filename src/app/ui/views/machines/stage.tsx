@@ -34,7 +34,7 @@ const CutLayer = preloadable(async () => (await import("./wires/cut-layer")).Cut
 // The first picture has no beat and no cut. These load as soon as it is mounted, before the worker has started.
 const BeatPath = optionalPart(async () => (await import("./wires/beat-path")).BeatPath);
 const EtcdArrows = optionalPart(async () => (await import("./etcd/etcd-arrows")).EtcdArrows);
-const LiveMessages = optionalPart(async () => (await import("./messages/live-messages")).LiveMessages);
+const MessageLayer = optionalPart(async () => (await import("./messages/message-layer")).MessageLayer);
 const CutSigns = optionalPart(async () => (await import("./wires/cut-signs")).CutSigns);
 
 const bandOf = (zoom: number): string => (zoom >= 0.8 ? "near" : zoom >= 0.5 ? "mid" : "far");
@@ -102,7 +102,7 @@ function Graph({ around }: { readonly around: RefObject<HTMLElement | null> }): 
           <CutSigns layout={layout} />
           <BeatPath layout={picture} stage={around} />
           <EtcdArrows layout={picture} />
-          <LiveMessages layout={picture} stage={view} />
+          <MessageLayer layout={picture} stage={view} />
           <VerdictLoader />
           <Volumes layout={picture} />
         </ViewportPortal>

@@ -1,5 +1,4 @@
 /** A failed request travels from the users to where it ends, and a cross stays there. One travels at a time. */
-import { animate } from "framer-motion/dom/mini";
 import { X } from "lucide-react";
 import { useEffect, useEffectEvent, useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
@@ -10,7 +9,7 @@ import { centreY, overlap, rect, right, type Point } from "../../shared/kit/geom
 import { calledService, pointAlongRoute, type Route, type Router, type StageGeometry } from "../wires/routes";
 import { AT_SERVICE, failureEnds } from "./failure-ends";
 
-const TRAVEL_SECONDS = 1.2;
+const TRAVEL_MS = 1200;
 const KEYFRAMES = 80;
 
 function routeTo(layout: StageGeometry, route: Router, end: string): Route | undefined {
@@ -37,17 +36,12 @@ function TravellingRequest({ layout, way, onArrival }: RequestProps): ReactNode 
       layout.shown.some((one) => overlap(one.rect, rect(x, y, 1, 1)));
     const transform = points.map(([x, y]) => `translate(${x}px, ${y}px)`);
     const opacity = points.map((point) => Number(!isHidden(point)));
-    return animate(element, { transform, opacity }, { duration: TRAVEL_SECONDS, ease: "linear" });
+    return element.animate({ transform, opacity }, { duration: TRAVEL_MS, fill: "forwards" });
   });
   useLayoutEffect(() => {
-    if (!ref.current) return undefined;
-    const controls = start(ref.current);
-    let isMounted = true;
-    void controls.finished.then(() => isMounted && arrive());
-    return () => {
-      isMounted = false;
-      controls.cancel();
-    };
+    const animation = ref.current && start(ref.current);
+    animation?.addEventListener("finish", () => arrive());
+    return () => animation?.cancel();
   }, []);
   return (
     <div ref={ref} className="failed-request" data-failed-request="travelling" {...OMIT_FROM_PICTURES} />

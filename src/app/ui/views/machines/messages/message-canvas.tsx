@@ -5,12 +5,9 @@ import type { ReactNode, RefObject } from "react";
 import { useReducedMotion } from "../../../core/hooks/use-media";
 import { playbackOf, useCluster } from "../../../core/scene/cluster-store";
 import { onMessages } from "../../../core/scene/messages";
-import { onPaint, requestPaint } from "../../../core/scene/ticker";
+import { onPaint, requestPaint, requestSlowPaint } from "../../../core/scene/ticker";
 import type { StageGeometry } from "../wires/routes";
 import { TrafficPainter } from "./traffic-painter";
-
-/** Requests travel on an idle page too, so they are slow, and drawn at a low rate. */
-const FRAME_GAP_MS = 60;
 
 interface MessageCanvasProps {
   readonly layout: StageGeometry;
@@ -45,39 +42,31 @@ export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode 
     // Also fires for the initial size, after layout.
     const observer = new ResizeObserver(fit);
     observer.observe(container);
-    // Set while the next frame is not due.
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const repaint = (): void => {
-      clearTimeout(timer);
-      timer = undefined;
-      requestPaint();
-    };
     const endRequests = (): void => {
       if (painter.isEmpty) return;
       painter.endRequests();
-      repaint();
+      requestPaint();
     };
     const unsubscribes = [
       onPaint((now) => {
-        if (timer !== undefined) return false;
         painter.paint(now);
-        if (!painter.isEmpty) timer = setTimeout(repaint, FRAME_GAP_MS);
+        // Requests travel on an idle page too, so they advance only in the frames that the clocks need anyway.
+        if (!painter.isEmpty) requestSlowPaint();
         return false;
       }),
       onMessages((sent) => {
         if (!sent) return endRequests();
         painter.add(sent, performance.now());
         if (!playbackOf(useCluster.getState()).playing) painter.endRequests();
-        if (!painter.isEmpty && timer === undefined) requestPaint();
+        if (!painter.isEmpty) requestSlowPaint();
       }),
-      flow.subscribe((state, before) => state.transform !== before.transform && repaint()),
+      flow.subscribe((state, before) => state.transform !== before.transform && requestPaint()),
       useCluster.subscribe(
         (state, before) => playbackOf(before).playing && !playbackOf(state).playing && endRequests(),
       ),
     ];
     return () => {
       observer.disconnect();
-      clearTimeout(timer);
       for (const end of unsubscribes) end();
     };
   }, [still, flow, stage]);

@@ -39,7 +39,7 @@ export function withTokensFor(
 ): readonly ShownToken[] {
   const wanted = messages.filter((one) => isLostHeartbeat(one) || (!isNarrated && !one.quiet));
   const byLabel = Map.groupBy(wanted, ({ token }) => token?.label !== undefined);
-  let all = shown;
+  const all = [...shown];
   for (const message of [...(byLabel.get(true) ?? []), ...(byLabel.get(false) ?? [])]) {
     const { token, from, to, dropped, sent, received } = message;
     if (all.length >= MAX_TOKENS) break;
@@ -54,7 +54,7 @@ export function withTokensFor(
       labelled.every((one) => one.leg.from !== from);
     const actual = speed > 0 ? (received - sent) / 1000 / speed : 0;
     const ms = Math.min(TRAVEL_MS.max, Math.max(TRAVEL_MS.min, actual));
-    all = [...all, { message, leg, hasLabel, ms, rests: speed === 0 }];
+    all.push({ message, leg, hasLabel, ms, rests: speed === 0 });
   }
-  return all;
+  return all.length > shown.length ? all : shown;
 }

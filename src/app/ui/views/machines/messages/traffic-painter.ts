@@ -25,7 +25,7 @@ interface Mark {
 }
 
 /** A few requests stand for all. Their speed is in stage pixels per millisecond. */
-const REQUEST = { intervalMs: 1100, speed: 0.17, maxMs: 5000 };
+const REQUEST = { intervalMs: 2000, speed: 0.09, maxMs: 10_000 };
 const SIGN_MS = { lost: 1000, blocked: 2500 };
 const MAX_MARKS = 40;
 /** More labels would cover the stage. */

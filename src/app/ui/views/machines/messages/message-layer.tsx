@@ -7,20 +7,20 @@ import { MessageTokens } from "./message-tokens";
 import { useHeartbeats } from "./use-heartbeats";
 import "./messages.css";
 
-interface LiveMessagesProps {
+interface MessageLayerProps {
   readonly layout: StageGeometry;
   readonly stage: RefObject<HTMLElement | null>;
 }
 
-export function LiveMessages({ layout, stage }: LiveMessagesProps): ReactNode {
+export function MessageLayer({ layout, stage }: MessageLayerProps): ReactNode {
   const route = useMemo(() => createRouter(layout, podsOn), [layout]);
   const truth = useTruth();
   // An export's page is inert, and takes still pictures.
-  const isLive = !document.body.inert;
-  useHeartbeats(stage, isLive);
+  const moves = !document.body.inert;
+  useHeartbeats(stage, moves);
   return (
-    <div className="live-messages" aria-hidden>
-      {isLive && <MessageTokens layout={layout} route={route} />}
+    <div className="message-layer" aria-hidden>
+      {moves && <MessageTokens layout={layout} route={route} />}
       {truth && <FailedRequests layout={layout} route={route} />}
     </div>
   );
