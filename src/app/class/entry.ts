@@ -78,6 +78,8 @@ export type ClusterEntry =
       readonly t: "stand";
       readonly stand: LeaderPosition;
       readonly looking?: { readonly time: number; readonly done?: number; readonly beat: CaptionView | null };
+      /** The beat's tokens are on their way. A jump to the same instant has none. */
+      readonly tokens?: "flying" | "frozen";
       /** In this entry, so that a step's words and its instant arrive together. */
       readonly projection?: Projection;
     };

@@ -23,6 +23,8 @@ class TestPage {
   /** Number of published history entries that are still valid. */
   kept = 0;
   beats: CaptionView[] = [];
+  /** The clock of each frame with a new beat, and the latest time that the stage had shown before it. */
+  readonly arrivals: { readonly beat: CaptionView; readonly clock: ClockView; readonly shown: number }[] = [];
   /** The instants for which the page has a frame. */
   readonly pictures: number[] = [];
   foreseen: readonly CaptionView[] = [];
@@ -33,6 +35,7 @@ class TestPage {
   readonly #session: Session;
   #now = 0;
   #seq = 0;
+  #shown = 0;
 
   constructor() {
     this.#session = new Session(
@@ -69,7 +72,10 @@ class TestPage {
     if (frame?.t !== "frame") return;
     this.pictures.push(...(frame.passed ?? []).map(({ delta }) => delta.time), frame.delta.time);
     const { beat } = frame.delta;
+    const { clock } = frame;
+    if (beat && beat.id !== this.beats.at(-1)?.id) this.arrivals.push({ beat, clock, shown: this.#shown });
     if (beat) this.beats.push(beat);
+    if (!clock.aheadOfBeat && clock.speed > 0) this.#shown = clock.time;
   }
 
   get clock(): ClockView {
@@ -124,7 +130,73 @@ const line = (id: number, text: string): Command => ({
   width: 80,
 });
 
+/** Runs both, with an update for each beat and each second. Every other update arrives `delayMs` late. */
+function runTogether(teacher: TestPage, student: TestPage, ms: number, delayMs = 0): void {
+  const sent: { readonly due: number; readonly update: ReturnType<typeof news> }[] = [];
+  let [beatCount, count] = [-1, 0];
+  for (let frame = 0; frame * FRAME_MS < ms; frame++) {
+    const now = frame * FRAME_MS;
+    if (teacher.beats.length !== beatCount || frame % 60 === 0)
+      sent.push({ due: now + (count++ % 2) * delayMs, update: news(teacher) });
+    beatCount = teacher.beats.length;
+    for (let [next] = sent; next && next.due <= now; [next] = sent) {
+      student.request({ t: "led", ...next.update });
+      sent.shift();
+    }
+    teacher.run(FRAME_MS);
+    student.run(FRAME_MS);
+  }
+}
+
+const scale = (replicas: number): Extract<PageRequest, { t: "command" }> => ({
+  t: "command",
+  command: line(replicas, `kubectl scale deployment/web --replicas=${replicas}`),
+});
+
 describe("a cluster that follows another", () => {
+  it("holds each beat of free play before it shows any effect, also in a repeated story whose updates are late", () => {
+    const { teacher, student } = pair();
+    teacher.request({ t: "override", override: { condenses: true } });
+    for (const replicas of [4, 5]) {
+      teacher.request(scale(replicas));
+      runTogether(teacher, student, 35_000, 500);
+    }
+    expect(student.arrivals.map(({ beat }) => beat)).toEqual(teacher.arrivals.map(({ beat }) => beat));
+    const flown = student.arrivals.filter(({ beat }) => beat.flights);
+    expect(flown.filter(({ beat }) => beat.repeat).length).toBeGreaterThan(3);
+    for (const { beat, clock, shown } of flown) {
+      expect(clock, beat.key).toMatchObject({ playing: true, speed: 0 });
+      expect(clock.storyOver ?? clock.aheadOfBeat, beat.key).toBeUndefined();
+      expect(shown, beat.key).toBeLessThan(beat.at);
+      for (const { until } of beat.flights ?? []) expect(student.pictures, beat.key).toContain(until);
+    }
+  });
+
+  it("keeps a beat's scene while the leader is paused at it", () => {
+    const { teacher, student } = pair();
+    teacher.request(scale(4));
+    runTogether(teacher, student, 5000);
+    for (const keepsBeat of [true, false]) {
+      teacher.request({ t: "pause", keepsBeat });
+      runTogether(teacher, student, 100);
+      expect(student.clock.pausedAtBeat ?? false).toBe(keepsBeat);
+    }
+  });
+
+  it("predicts the captions of the leader's condensed story", () => {
+    const { teacher, student } = pair();
+    teacher.request({ t: "override", override: { condenses: true } });
+    teacher.request(scale(4));
+    student.request({ t: "led", ...news(teacher) });
+    student.run(100);
+    student.request({ t: "foresee", on: true });
+    student.run(100);
+    teacher.run(35_000);
+    const foreseen = student.foreseen.map(({ key }) => key);
+    expect(foreseen).toContain("pods-created");
+    expect(foreseen).toEqual(teacher.arrivals.slice(0, foreseen.length).map(({ beat }) => beat.key));
+  });
+
   itSampled([2], [5])(
     "matches the leader at every compared instant, in %i runs of any actions",
     async (numRuns) => {
@@ -191,13 +263,7 @@ describe("a cluster that follows another", () => {
     const { teacher, student } = pair();
     teacher.run(1000);
     teacher.request({ t: "command", command: line(1, "kubectl scale deployment/web --replicas=5") });
-    let beatCount = -1;
-    for (let i = 0; i < 1500; i++) {
-      if (teacher.beats.length !== beatCount || i % 60 === 0) student.request({ t: "led", ...news(teacher) });
-      beatCount = teacher.beats.length;
-      teacher.run(FRAME_MS);
-      student.run(FRAME_MS);
-    }
+    runTogether(teacher, student, 24_000);
     const late = ({ pictures, beats }: TestPage) =>
       beats.map(({ key, at, until = at }) => {
         const seen = pictures.find((time) => time >= until) ?? Infinity;

@@ -7,6 +7,7 @@ import type {
   ClockView,
   FromWorker,
   HistoryEntry,
+  LeaderPosition,
   PageRequest,
   PositionResponse,
 } from "../protocol/protocol";
@@ -69,23 +70,35 @@ export class ClassSync {
   }
 
   /** Clock overrides while following. */
-  get clock(): Partial<ClockView> | undefined {
-    return this.#follower?.clock(this.#host.pacer.playing);
+  clockAt(now: number): Partial<ClockView> | undefined {
+    return this.#follower?.clock(this.#host.pacer.playing, now);
+  }
+
+  /** Whether the leader's story is over; undefined unless following. */
+  get storyOver(): boolean | undefined {
+    return this.#follower?.storyOver;
   }
 
   /** The position to publish to followers. First runs the events due at this instant, as an action would. */
-  position({ kernel }: Cluster, recorder: FrameRecorder | undefined, playing: boolean): PositionResponse {
+  position(
+    { kernel }: Cluster,
+    recorder: FrameRecorder | undefined,
+    playback: Pick<LeaderPosition, "playing" | "pausedAtBeat" | "aheadOfBeat" | "storyOver" | "wait">,
+  ): PositionResponse {
     kernel.runUntil(kernel.now);
-    const { speed } = this.#host.pacer;
+    const { speed, condenses } = this.#host.pacer;
+    const upcoming = recorder?.upcomingBeats.map(({ at, until = at }) => until) ?? [];
     const beat = recorder?.beat ?? null;
     const { detail } = this.#navigator;
     return {
       ...(detail?.beatsFrom && { detail }),
       time: kernel.now,
       hash: shortHash(kernel),
-      playing,
+      ...playback,
       speed,
       beat,
+      ...(upcoming.length > 0 && { upcoming }),
+      ...(condenses && { condenses }),
       engine: ENGINE,
     };
   }
@@ -142,7 +155,8 @@ export class ClassSync {
 
   /** Runs the lookahead for `ms`. `actions` is the number of actions so far. */
   runLookahead(cluster: Cluster, actions: number, systemPods: boolean, ms: number): void {
-    this.#lookahead?.track(cluster, actions, systemPods);
+    const { condenses = false } = this.#follower?.leader ?? this.#host.pacer;
+    this.#lookahead?.track(cluster, { actions, systemPods, condenses });
     this.#lookahead?.work(ms);
     const news = this.#lookahead?.takeUpdate();
     if (news !== undefined) this.#host.post({ t: "foreseen", ...news });

@@ -1,5 +1,6 @@
 import { shortHash } from "../../../cluster/history/checkpoints";
 import type { Cluster } from "../../../cluster/cluster";
+import { flightMs } from "../../../shared/contracts/flights";
 import type { ClockView, HistoryEntry, LeaderState, PageRequest, LeaderPosition } from "../protocol/protocol";
 import { isAction } from "./actions";
 import type { FrameRecorder } from "./frame-recorder";
@@ -9,27 +10,42 @@ import { BEAT_CAPTURE_INTERVAL, BEAT_WINDOW } from "./beat-collector";
 const CATCH_UP_MS = 1250;
 /** Virtual time (µs) between deadline checks. */
 const STRIDE = 20_000;
+/** With more beats still to show, a repeated beat's tokens are cut short. */
+const MAX_BEATS_BEHIND = 2;
 
 /** The leader's position after `done` entries. */
 interface SyncPoint extends LeaderPosition {
   readonly done: number;
 }
 
+const holdsBeat = ({ beat, pausedAtBeat, playing, speed }: LeaderPosition): boolean =>
+  beat !== null && (pausedAtBeat ?? (playing && speed === 0));
+
+/** The times of the scenes that the leader shows for its beats. */
+const scenesOf = ({ beat, upcoming = [] }: LeaderPosition): number[] => [
+  ...[...(beat?.flights ?? []), beat].flatMap((one) => one?.until ?? []),
+  ...upcoming,
+];
+
 /** Replays a leader's run as updates arrive: slightly behind it, and never past its last known position. */
 export class Follower {
   readonly #clock: () => number;
   #entries: HistoryEntry[];
   #leaderPosition: LeaderPosition;
+  /** The leader's position that this cluster reached last. */
+  #reached: LeaderPosition;
   /** Leader positions still to be reached, in order. */
   #syncPoints: SyncPoint[] = [];
   /** Wall time left to reach the leader's position. */
   #remainingMs = 0;
+  /** Wall time left for the tokens of a repeated beat, which the leader holds too briefly to absorb any delay. */
+  #flightMs = 0;
   #behind = 0;
   /** Virtual seconds per wall second in the last tick. */
   speed = 0;
   /** Until this time, beats are close together and each needs its own frame. */
   #beatWindowEnd = 0;
-  /** True between the instant of a beat that the leader holds and the position at which it is shown. */
+  /** True from the first effect of a beat that the leader holds until the position at which it is shown. */
   #isAheadOfBeat = false;
   #isApplying = false;
   #differs = false;
@@ -38,7 +54,7 @@ export class Follower {
   constructor({ entries, stand }: LeaderState, clock: () => number) {
     this.#clock = clock;
     this.#entries = [...entries];
-    this.#leaderPosition = stand;
+    this.#leaderPosition = this.#reached = stand;
     this.#syncPoints = [{ ...stand, done: entries.length }];
   }
 
@@ -52,8 +68,17 @@ export class Follower {
     return this.#isApplying;
   }
 
+  get leader(): LeaderPosition {
+    return this.#leaderPosition;
+  }
+
+  /** This cluster cannot tell, since it may have settled while the leader still has beats to show. */
+  get storyOver(): boolean {
+    return this.#reached.storyOver === true;
+  }
+
   /** Clock state for the page. `playing` is false if paused locally. */
-  clock(playing: boolean): Partial<ClockView> {
+  clock(playing: boolean, now: number): Partial<ClockView> {
     const led = { behind: this.#behind, differs: this.#differs };
     if (!playing) return { led };
     return {
@@ -61,6 +86,7 @@ export class Follower {
       pace: { mode: "director" },
       speed: this.speed,
       led,
+      ...(this.#reached.pausedAtBeat && this.#reached.time === now && { pausedAtBeat: true }),
       ...(this.#isAheadOfBeat && { aheadOfBeat: true }),
     };
   }
@@ -83,7 +109,10 @@ export class Follower {
     this.#leaderPosition = stand;
     this.#behind = Math.max(0, stand.time - kernel.now);
     this.#remainingMs = Math.min(CATCH_UP_MS, this.#behind / 1000);
-    if (kept >= appliedCount && known >= kernel.now) return undefined;
+    const isInLine = kept >= appliedCount && known >= kernel.now;
+    const beats = new Set(this.#syncPoints.map(({ beat }) => beat?.id));
+    if (!isInLine || entries.length > 0 || beats.size > MAX_BEATS_BEHIND) this.#flightMs = 0;
+    if (isInLine) return undefined;
     const done = Math.min(kept, appliedCount);
     const time = Math.min(known, kernel.now, left ?? Infinity);
     return { done, time };
@@ -91,44 +120,55 @@ export class Follower {
 
   /** Lets `wallMs` pass, with at most `budgetMs` of work. */
   advance(cluster: Cluster, wallMs: number, budgetMs: number, recorder: FrameRecorder): void {
+    this.#flightMs = Math.max(0, this.#flightMs - wallMs);
+    if (this.#flightMs > 0) return;
     const { kernel } = cluster;
     const deadline = this.#clock() + budgetMs;
     const before = kernel.now;
     const distance = this.#leaderPosition.time - before;
-    const share = this.#remainingMs <= wallMs ? 1 : wallMs / this.#remainingMs;
+    // The leader's tokens are on their way, so there is no time to glide there.
+    const isLate = this.#nextHeld(recorder) !== undefined;
+    const share = isLate || this.#remainingMs <= wallMs ? 1 : wallMs / this.#remainingMs;
     this.#remainingMs = Math.max(0, this.#remainingMs - wallMs);
-    const beatChanged = this.#run(cluster, before + Math.ceil(distance * share), deadline, recorder);
+    const isHeld = this.#run(cluster, before + Math.ceil(distance * share), deadline, recorder);
     this.#behind = this.#leaderPosition.time - kernel.now;
     // Report speed 0 in the same frame as a beat that the leader is holding.
-    const isHeld = beatChanged && this.#behind === 0 && this.#leaderPosition.speed === 0;
     this.speed = isHeld ? 0 : (kernel.now - before) / 1000 / Math.max(1, wallMs);
-    const { beat, playing, speed } = this.#syncPoints[0] ?? {};
-    const heldBeat = playing && speed === 0 && beat?.id !== recorder.beat?.id ? beat : undefined;
-    this.#isAheadOfBeat = !beatChanged && kernel.now >= (heldBeat?.at ?? Infinity);
+    if (isHeld && recorder.beat?.repeat) this.#flightMs = flightMs(recorder.beat);
+    const { beat } = this.#nextHeld(recorder) ?? {};
+    const isCollecting = [this.#reached, ...this.#syncPoints].some(({ aheadOfBeat }) => aheadOfBeat);
+    this.#isAheadOfBeat =
+      !isHeld && (isCollecting || kernel.now >= (beat?.flights?.[0]?.from ?? beat?.at ?? Infinity));
   }
 
-  /** Captures each beat at the same instant as the leader. @returns whether the beat changed */
+  /** The next position at which the leader holds another beat. */
+  #nextHeld({ beat }: FrameRecorder): SyncPoint | undefined {
+    return this.#syncPoints.find((point) => holdsBeat(point) && point.beat?.id !== beat?.id);
+  }
+
+  /** Captures each beat at the same instant as the leader. @returns whether it stopped at a beat that the leader holds */
   #run(cluster: Cluster, until: number, deadline: number, recorder: FrameRecorder): boolean {
-    let beatChanged = false;
+    const scenes = this.#syncPoints.flatMap(scenesOf);
     for (;;) {
       const mark = this.#syncPoints[0];
       const done = cluster.history.entries.length;
       const entry = mark !== undefined && done < mark.done ? this.#entries[done] : undefined;
       const next = Math.min(until, (entry ?? { at: mark?.time ?? until }).at);
-      const beatEnd = mark?.beat?.until ?? 0;
-      if (beatEnd > cluster.kernel.now && beatEnd < next) {
-        if (!this.#runUntil(cluster, beatEnd, deadline, recorder)) return beatChanged;
+      const beatEnd = Math.min(...scenes.filter((time) => time > cluster.kernel.now));
+      if (beatEnd < next) {
+        if (!this.#runUntil(cluster, beatEnd, deadline, recorder)) return false;
         recorder.capture();
         this.#beatWindowEnd = beatEnd + BEAT_WINDOW;
         continue;
       }
-      if (!this.#runUntil(cluster, next, deadline, recorder)) return beatChanged;
+      if (!this.#runUntil(cluster, next, deadline, recorder)) return false;
       if (entry !== undefined && entry.at <= until) this.#applyEntry(cluster, entry, recorder);
       else if (entry === undefined && mark !== undefined && mark.time <= until) {
         this.#syncPoints.shift();
         this.#differs ||= shortHash(cluster.kernel) !== mark.hash;
-        beatChanged = recorder.mirrorBeat(mark.beat) || beatChanged;
-      } else return beatChanged;
+        this.#reached = mark;
+        if (recorder.mirrorBeat(mark.beat) && holdsBeat(mark)) return true;
+      } else return false;
     }
   }
 

@@ -2,6 +2,7 @@ import { reportFault } from "../report-fault";
 import { Cluster } from "../../../cluster/cluster";
 import { ENGINE, HISTORY_VERSION } from "../../../cluster/history/engine";
 import { MS, SECOND, type Micros } from "../../../machine/kernel/time";
+import { deepEqual } from "../../../shared/data/deep-equal";
 import type { CaptionView } from "../protocol/protocol";
 import { isAction } from "./actions";
 import { gapLogOf } from "../../../scene/gap/recorder";
@@ -17,16 +18,23 @@ const HORIZON: Micros = 15 * 60 * SECOND;
 const MAX_PODS_FOR_LOOKAHEAD = 300;
 const YIELD_INTERVAL: Micros = 100 * MS;
 
+/** What a prediction depends on, besides the cluster. */
+interface Conditions {
+  /** The number of actions so far. */
+  readonly actions: number;
+  readonly systemPods: boolean;
+  readonly condenses: boolean;
+}
+
 /**
  * Predicts the next beats by replaying the history in a second cluster and running ahead. Runs are deterministic, so
  * the prediction holds unless the user acts.
  */
 export class Lookahead {
   readonly #clock: () => number;
-  /** The tracked cluster, and its action count when the lookahead started. */
+  /** The tracked cluster, and the conditions under which the lookahead started. */
   #source: Cluster | undefined;
-  #actions = 0;
-  #systemPods = false;
+  #conditions: Conditions | undefined;
   #task: Generator<void, void, undefined> | undefined;
   #beats: CaptionView[] = [];
   #reached: Micros = 0;
@@ -51,18 +59,18 @@ export class Lookahead {
   }
 
   /** Drops past beats, and restarts if any argument has changed. */
-  track(cluster: Cluster, actions: number, systemPods: boolean): void {
+  track(cluster: Cluster, conditions: Conditions): void {
     const { now } = cluster.kernel;
     const isOutdated = cluster !== this.#source || now > this.#blockedAt;
-    if (isOutdated || actions !== this.#actions || systemPods !== this.#systemPods) {
-      this.#systemPods = systemPods;
+    if (isOutdated || !deepEqual(conditions, this.#conditions)) {
       this.#source = cluster;
-      this.#actions = actions;
+      this.#conditions = conditions;
       this.#blockedAt = Infinity;
       this.#beats = [];
       this.#reached = now;
       this.#changed = true;
-      this.#task = cluster.recorded.pods.size > MAX_PODS_FOR_LOOKAHEAD ? undefined : this.#runAhead(cluster);
+      this.#task =
+        cluster.recorded.pods.size > MAX_PODS_FOR_LOOKAHEAD ? undefined : this.#runAhead(cluster, conditions);
     }
     const known = this.#beats.length;
     // The stage may have yet to show the beats of the last window.
@@ -90,7 +98,10 @@ export class Lookahead {
     return { beats: this.#beats, until: this.#reached };
   }
 
-  *#runAhead({ config, history, openedAt, kernel: { now } }: Cluster): Generator<void, void, undefined> {
+  *#runAhead(
+    { config, history, openedAt, kernel: { now } }: Cluster,
+    { systemPods, condenses }: Conditions,
+  ): Generator<void, void, undefined> {
     const entries = [...history.entries];
     const last = entries.findLastIndex(isAction);
     const before = last < 0 ? [] : entries.slice(0, last);
@@ -110,8 +121,8 @@ export class Lookahead {
     const cluster = step.value;
     // Record from the last action, since beat selection depends on the captions since then.
     const recorder = new FrameRecorder(cluster);
-    recorder.setMode("queued");
-    recorder.narrateSystemPods(this.#systemPods);
+    recorder.setMode("queued", condenses ? new Set() : undefined);
+    recorder.narrateSystemPods(systemPods);
     recorder.acted();
     for (const entry of entries.slice(before.length)) {
       yield* this.#collectBeats(cluster, recorder, entry.at, now);
@@ -144,7 +155,8 @@ export class Lookahead {
   }
 
   #addBeat(beat: CaptionView | null, since: Micros): void {
-    if (beat === null || beat.at < since - BEAT_WINDOW) return;
+    // A repeated beat has no caption.
+    if (beat === null || beat.repeat || beat.at < since - BEAT_WINDOW) return;
     this.#beats = [...this.#beats, beat];
     this.#changed = true;
   }

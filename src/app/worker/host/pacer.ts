@@ -56,6 +56,11 @@ export class Pacer {
     return this.override.held === true;
   }
 
+  /** True in free play, unless the user steps through it. */
+  get condenses(): boolean {
+    return this.override.condenses === true && this.chosen.playing;
+  }
+
   /** Virtual seconds per wall second in the last tick; 0 while paused or holding a beat. */
   get speed(): number {
     return this.playing ? this.#speed : 0;

@@ -318,9 +318,14 @@ export class Session {
       this.pacer.chosen.playing = true;
     },
     stand: () => {
-      const position = this.#classSync.position(this.#requireCluster(), this.#recorder, this.moving);
-      const wait = this.#ownWait(this.#recorder?.outlook());
-      return wait ? { ...position, wait } : position;
+      const outlook = this.#recorder?.outlook();
+      const wait = this.#ownWait(outlook);
+      return this.#classSync.position(this.#requireCluster(), this.#recorder, {
+        playing: this.moving,
+        ...this.#beatFlags(),
+        ...(!this.#recorder?.hasBeats && this.#isStoryOver(outlook) && { storyOver: true }),
+        ...(wait && { wait }),
+      });
     },
     foresee: ({ on }) => this.#classSync.enableLookahead(on),
     // `handle` has already detached from the leader.
@@ -359,13 +364,13 @@ export class Session {
 
   /** Call before the cluster advances or a frame is built. */
   #updateBeatMode(): void {
-    const { playing, pace, override, chosen } = this.pacer;
+    const { playing, pace, override, condenses } = this.pacer;
     this.#skipsBeats = this.#fastForward.isSet || (this.#skipsBeats && !playing);
     if (this.#recorder) this.#recorder.skipsWaits = override.skipsWaits === true;
     const own = this.#skipsBeats || pace.mode !== "director" ? "newest" : "queued";
     this.#recorder?.setMode(
       this.#classSync.isFollowing ? "mirrored" : own,
-      override.condenses && chosen.playing ? this.#shownKinds : undefined,
+      condenses ? this.#shownKinds : undefined,
     );
   }
 
@@ -399,7 +404,7 @@ export class Session {
     const { passed, ...picture } = recorder.next();
     // The outlook derives from the scene, so it is read after the frame is built.
     const outlook = recorder.hasBeats ? undefined : recorder.outlook();
-    const storyOver = this.#inFlight.size === 0 && outlook && this.pacer.director.isIdle(clock.time, outlook);
+    const storyOver = this.#classSync.storyOver ?? this.#isStoryOver(outlook);
     const wait = this.#classSync.isFollowing ? this.#ledCountdown.at(clock.time) : this.#ownWait(outlook);
     return {
       t: "frame",
@@ -418,6 +423,17 @@ export class Session {
       : undefined;
   }
 
+  #isStoryOver(outlook: ReturnType<FrameRecorder["outlook"]> | undefined): boolean {
+    return this.#inFlight.size === 0 && !!outlook && this.pacer.director.isIdle(this.now ?? 0, outlook);
+  }
+
+  #beatFlags(): Pick<ClockView, "pausedAtBeat" | "aheadOfBeat"> {
+    return {
+      ...(!this.moving && this.pacer.director.holdsAt(this.now ?? 0) && { pausedAtBeat: true }),
+      ...(this.flowing && this.#recorder?.hasBeats && { aheadOfBeat: true }),
+    };
+  }
+
   /** Returns the terminal events since the last call. */
   takeTerminalEvents(): readonly TerminalEvent[] {
     return this.#terminals.takeEvents();
@@ -426,20 +442,19 @@ export class Session {
   clockView(): ClockView {
     const cluster = this.#requireCluster();
     this.#publisher.updateMarks(cluster);
-    const { breakpoint, director, chosen, override } = this.pacer;
+    const { breakpoint, chosen, override } = this.pacer;
     const { marks, done } = this.#publisher;
     return {
       time: cluster.kernel.now,
       playing: this.pacer.playing,
       pace: this.pacer.pace,
       speed: this.pacer.speed,
-      ...(!this.moving && director.holdsAt(cluster.kernel.now) && { pausedAtBeat: true }),
+      ...this.#beatFlags(),
       ...(override.playing !== undefined && { chosenPlaying: chosen.playing }),
-      ...(this.flowing && this.#recorder?.hasBeats && { aheadOfBeat: true }),
       ...(breakpoint.isHit(cluster.kernel.now, this.#recorder?.changes ?? 0) && {
         breakpoint: breakpoint.serial,
       }),
-      ...this.#classSync.clock,
+      ...this.#classSync.clockAt(cluster.kernel.now),
       canUndo: marks.length > 0 && !marks.at(-1)?.setup,
       done,
       marks,

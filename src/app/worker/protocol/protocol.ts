@@ -281,7 +281,7 @@ export type RequestOf<T extends PageRequest["t"]> = Extract<PageRequest, { t: T 
 export const OTHER_ENGINE = "this cluster is simulated by another build";
 
 /** The point that a leader's cluster has reached. */
-export interface LeaderPosition {
+export interface LeaderPosition extends Pick<ClockView, "pausedAtBeat" | "aheadOfBeat" | "storyOver"> {
   /** Set for a moment that plays. A follower records the same frames, so that it can show each step. */
   readonly detail?: RecordingDetail | undefined;
   readonly time: number;
@@ -293,6 +293,10 @@ export interface LeaderPosition {
   /** The beat on the stage. */
   readonly beat: CaptionView | null;
   readonly wait?: Wait;
+  /** The times of the scenes of the beats that wait to be shown. */
+  readonly upcoming?: readonly number[];
+  /** The leader's stories are condensed. */
+  readonly condenses?: boolean;
 }
 
 /** Everything that a follower needs to reproduce the leader's cluster. */

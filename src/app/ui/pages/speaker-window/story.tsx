@@ -2,12 +2,13 @@
 import { useEffect, useRef } from "react";
 import type { ReactNode } from "react";
 import { formatCaption } from "../../../i18n/captions";
-import { decimalText, clockText, spanText } from "../../../i18n/text";
+import { decimalText, clockText, spanText, text } from "../../../i18n/text";
 import { sceneOf, useCluster, currentScene } from "../../core/scene/cluster-store";
 import type { ClusterState } from "../../core/scene/cluster-store";
 import { onSlowPaint } from "../../core/scene/ticker";
 import type { CaptionView } from "../../../worker/protocol/protocol";
 import { currentRecording } from "../../core/scene/displayed-scene";
+import { isQuick } from "../../core/playback/story";
 import { useConsoleStore } from "./console-store";
 import { consoleMessages } from "./messages";
 import { Section } from "./section";
@@ -69,6 +70,13 @@ export function UpcomingCaptions(): ReactNode {
   const next = useUpcomingCaptions(beat);
   const narrated = beat && formatCaption(beat);
   const { next: title, now, nothing, soon } = consoleMessages();
+  const isSilent = useCluster(isQuick);
+  if (isSilent)
+    return (
+      <Section title={title} className="max-[1000px]:-order-1">
+        <p className="text-mut">{text.tokens.asBefore}</p>
+      </Section>
+    );
   const span = until - minute * MINUTE;
   const isEmpty = next.length === 0;
   const quiet = isEmpty && span > MINUTE;

@@ -1,5 +1,4 @@
 /** Keeps one cluster in sync across pages: the leader publishes its history, and followers replay it. */
-import { asForwardPress } from "../../core/scene/flight";
 import { create } from "zustand";
 import type { ClassEntry, ClusterEntry, Projection } from "../../../class/entry";
 import { LOG_FORMAT, RECORDING_LIMITS } from "../../../class/entry";
@@ -27,6 +26,7 @@ import {
   unpinPresent,
 } from "../../core/playback/time-navigation";
 import { currentPodPlaces } from "../../core/scene/displayed-scene";
+import { asForwardPress, freezeFlight, useFlight } from "../../core/scene/flight";
 import { sendToWorker as ask } from "../../core/session/worker-connection";
 
 /** Interval of time updates while time advances. */
@@ -59,6 +59,8 @@ const watchedValues = (state: ClusterState): readonly unknown[] => [
   state.status,
   state.clock.playing,
   state.clock.speed === 0,
+  state.clock.pausedAtBeat,
+  state.clock.storyOver,
   state.looking?.time,
   state.looking?.done,
   sceneOf(state)?.beat?.id,
@@ -68,6 +70,7 @@ const watchedValues = (state: ClusterState): readonly unknown[] => [
 function positionEntry(stand: LeaderPosition, state: ClusterState): ClusterEntry {
   const beat = sceneOf(state)?.beat ?? null;
   const projected = currentProjection();
+  const { position } = useFlight.getState();
   // After a read or in a tour, the cluster is past the slide's instant, so a late joiner must record that instant.
   const detail = projected &&
     state.looking && { forTour: isLayerOpen("tour"), times: [Math.floor(state.looking.time)] };
@@ -75,6 +78,7 @@ function positionEntry(stand: LeaderPosition, state: ClusterState): ClusterEntry
     t: "stand",
     stand: detail ? { detail, ...stand } : stand,
     ...(state.looking && { looking: { time: state.looking.time, done: state.looking.done, beat } }),
+    ...(position && { tokens: position.isFrozen ? "frozen" : "flying" }),
     ...(projected && { projection: projected }),
   };
 }
@@ -162,11 +166,15 @@ export function startLeading(emit: (entry: ClusterEntry) => void): () => void {
     else publishTimeIfDue();
   });
   const stopWatchingSlide = onProjectionChanged(() => void poll());
+  const stopWatchingTokens = useFlight.subscribe(
+    ({ position }, before) =>
+      Boolean(position?.isFrozen) !== Boolean(before.position?.isFrozen) && void poll(),
+  );
   const timer = setInterval(publishTimeIfDue, PUBLISH_INTERVAL_MS);
   void poll();
   return () => {
     onHistoryChanged(() => undefined);
-    for (const unsubscribe of [stop, stopWatchingSlide]) unsubscribe();
+    for (const unsubscribe of [stop, stopWatchingSlide, stopWatchingTokens]) unsubscribe();
     clearInterval(timer);
   };
 }
@@ -182,6 +190,7 @@ let pendingEntries: HistoryEntry[] = [];
 let length = 0;
 let stand: LeaderPosition | null = null;
 let looking: Extract<ClusterEntry, { t: "stand" }>["looking"];
+let tokens: Extract<ClusterEntry, { t: "stand" }>["tokens"];
 let projection: Projection | undefined;
 /** Ends the wait for the worker, whose cluster a new one makes obsolete. */
 let supersede: (() => void) | undefined;
@@ -218,7 +227,7 @@ export function followEntry(entry: ClusterEntry): void {
       return;
     case "stand":
       if (useLockstep.getState().keptBack) return;
-      ({ stand, looking, projection } = entry);
+      ({ stand, looking, tokens, projection } = entry);
       // Students can read and vote while the picture loads.
       if (useLockstep.getState().isReplaying) mirrorProjection(projection);
       void catchUp();
@@ -233,7 +242,7 @@ async function catchUp(): Promise<void> {
     const news = { kept, entries: pendingEntries, stand };
     const anew = beginning;
     // A later update may no longer pin a step, while this one's cluster has still run to the slide's end.
-    const shown = looking;
+    const [shown, flight] = [looking, tokens];
     beginning = null;
     kept = length;
     pendingEntries = [];
@@ -244,10 +253,13 @@ async function catchUp(): Promise<void> {
       if (beginning !== null) continue;
       // A follower sees nothing later than the leader shows, such as the answer to a slide's question.
       if (!shown) unpinPresent();
-      else if (useCluster.getState().clock.led)
-        asForwardPress(() =>
-          pinPresent({ time: shown.time, done: shown.done ?? Infinity }, shown.beat ?? null),
-        );
+      else if (useCluster.getState().clock.led) {
+        const pin = (): void =>
+          pinPresent({ time: shown.time, done: shown.done ?? Infinity }, shown.beat ?? null);
+        if (flight) asForwardPress(pin);
+        else pin();
+      }
+      freezeFlight(flight === "frozen");
     } catch (error) {
       useLockstep.setState({ error: error instanceof Error ? error.message : String(error) });
     }
@@ -293,6 +305,7 @@ async function begin({ recording, ...cluster }: Beginning, news: Update): Promis
 /** Detaches from the leader at the instant that it shows, as any action on the cluster also does. */
 export function stopFollowing(): Promise<unknown> {
   const detached = ask({ t: "alone" });
+  freezeFlight(false);
   if (!useCluster.getState().pinned) return detached;
   returnToPresent();
   return Promise.all([detached, branchAtViewedInstant()]);
