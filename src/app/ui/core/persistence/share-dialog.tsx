@@ -32,6 +32,7 @@ import {
   useAutosave,
 } from "./autosave";
 import { MAX_LINK_LENGTH } from "./packed";
+import { finishFlight } from "../scene/flight";
 import { screenshotOfStage } from "./screenshot";
 import { currentSessionLink, transcript } from "./share";
 import type { StoredSessionInfo } from "./storage";
@@ -48,10 +49,11 @@ export function SensitiveWarning({ inside }: { readonly inside: readonly Sensiti
 }
 
 /**
- * Pauses playback, because the dialog shares the instant at which it opened.
+ * Pauses playback and ends a flight, because the dialog shares the instant at which it opened.
  * @returns a function that resumes
  */
 export function pausePlayback(): (() => void) | undefined {
+  finishFlight();
   if (followsClass()) return undefined;
   if (!useCluster.getState().looking?.playing) return claimClock({ playing: false });
   toggleRecordingPlayback();

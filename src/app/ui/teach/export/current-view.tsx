@@ -1,11 +1,13 @@
 /** The Export dialog's preview and buttons for the view on screen, as a picture or as Mermaid text. */
-import { useCallback, useEffect, useState, type ReactNode } from "react";
+import { useCallback, useEffect, useLayoutEffect, useState, type ReactNode } from "react";
 import { exportMessages } from "../../../i18n/exporting";
 import { text } from "../../../i18n/text";
 import { Button } from "../../core/components/button";
 import { copyText } from "../../core/components/copy-text";
 import { download, fileName } from "../../core/components/download";
 import { screenshotOfView } from "../../core/persistence/screenshot";
+import { pausePlayback } from "../../core/persistence/share-dialog";
+import { whenSettled } from "../../core/session/settled";
 import { useMermaid } from "../../views/shared/mermaid-export";
 import { getLayer, useNavigation } from "../../core/navigation/navigation";
 import { messageOf } from "../../../../shared/text/error-message";
@@ -47,8 +49,13 @@ export function CurrentViewExport({ isMermaid }: { readonly isMermaid: boolean }
   );
   const [status, setStatus] = useState<string>();
   const showError = useCallback((error: unknown) => setStatus(messageOf(error)), []);
+  // A paused map has the beat's path and labels instead of its tokens.
+  useLayoutEffect(pausePlayback, []);
   useEffect(() => {
-    if (!isMermaid) screenshotOfView(true).then(setContent, showError);
+    if (isMermaid) return;
+    whenSettled(() => true)
+      .then(() => screenshotOfView(true))
+      .then(setContent, showError);
   }, [isMermaid, showError]);
   const save = (file: Blob | string): void => {
     const name = fileName(`kubarium ${subjectOfView()}`, isMermaid ? "mmd" : "png");
