@@ -2,6 +2,7 @@
 import { clsx } from "clsx";
 import { useRef } from "react";
 import type { MouseEvent, ReactNode } from "react";
+import { optionalPart } from "../../core/components/preloadable";
 import { Staggered } from "../../core/components/staggered";
 import { text } from "../../../i18n/text";
 import { listsOf, sceneOf, useCluster } from "../../core/scene/cluster-store";
@@ -22,12 +23,27 @@ import { FramedMap } from "./phone/lazy-framed-map";
 import { PhoneMap } from "./phone/phone-map";
 import { useScrolling } from "./phone/use-scrolling";
 
+// The first picture has no beat.
+const PhoneBeat = optionalPart(async () => (await import("./phone/phone-beat")).PhoneBeat);
+const PhoneNote = optionalPart(async () => (await import("./phone/phone-beat")).PhoneNote);
+
+interface ScrollingMapProps {
+  readonly outside?: readonly string[];
+  /** Draws the stage's beat. */
+  readonly withBeat?: boolean;
+}
+
 /** The map at the font of its parent, which scrolls. */
-export function ScrollingMap({ outside }: { readonly outside?: readonly string[] }): ReactNode {
+export function ScrollingMap({ outside, withBeat = false }: ScrollingMapProps): ReactNode {
   const isTaught = useBoard(({ board }) => board !== null && !board.isSlide);
   return (
     <div className="picture-content phone-map">
-      <PhoneMap mode={isTaught ? "lesson" : "app"} outside={outside} />
+      <PhoneMap
+        mode={isTaught ? "lesson" : "app"}
+        outside={outside}
+        note={withBeat && <PhoneNote withUser />}
+      />
+      {withBeat && <PhoneBeat />}
     </div>
   );
 }
@@ -86,7 +102,7 @@ export function PhoneStage({ caption, first, children }: PhoneStageProps): React
         {hasMap && !isFramed && (
           <>
             {first}
-            <ScrollingMap outside={hasCloud ? ["users", "cloud"] : ["users"]} />
+            <ScrollingMap outside={hasCloud ? ["users", "cloud"] : ["users"]} withBeat />
             <Staggered last>
               <Ledger />
             </Staggered>

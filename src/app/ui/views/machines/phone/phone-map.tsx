@@ -48,13 +48,20 @@ function OutsideHost({ id }: { readonly id: string }): ReactNode {
   );
 }
 
-function ControlPlaneHeading({ title }: { readonly title: string }): ReactNode {
+function ControlPlaneHeading({
+  title,
+  note,
+}: {
+  readonly title: string;
+  readonly note?: ReactNode;
+}): ReactNode {
   const before = useSceneBefore()?.health.writes;
   const isLost = useCluster((state) => sceneOf(state)?.health.writes === "no-quorum");
   return (
     <p className="phone-heading">
       <b data-entity={symbolMark("frame", "masters")}>{title}</b>
       <ProviderNote />
+      {note}
       <Value isChanged={before !== undefined && (before === "no-quorum") !== isLost}>
         <Quorum />
       </Value>
@@ -78,10 +85,12 @@ interface PhoneMapProps {
   readonly mode: Mode;
   /** The hosts outside the cluster to draw. */
   readonly outside?: readonly string[] | undefined;
+  /** Follows the workers' heading. */
+  readonly note?: ReactNode;
 }
 
 /** Its parent has the classes `picture-content` and `phone-map`. */
-export function PhoneMap({ mode, outside }: PhoneMapProps): ReactNode {
+export function PhoneMap({ mode, outside, note }: PhoneMapProps): ReactNode {
   const masters = useCluster((state) => listsOf(state).masters);
   const workers = useCluster(useShallow(podHosts));
   const [managed, isHidden, columns] = [useCluster(isManaged), useHidesMasters(), useColumns()];
@@ -113,10 +122,11 @@ export function PhoneMap({ mode, outside }: PhoneMapProps): ReactNode {
         )}
         <div className="workers" style={styleVars({ "--columns": columns.workers })}>
           {columns.masters === 0 ? (
-            <ControlPlaneHeading title={text.stage.nodes} />
+            <ControlPlaneHeading title={text.stage.nodes} note={note} />
           ) : (
             <p className="phone-heading">
               <b data-entity={symbolMark("frame", "workers")}>{text.outline.workers}</b>
+              {note}
             </p>
           )}
           <div>

@@ -1,5 +1,6 @@
 /** Lists the arrows of a step or a traced request, by the ids of their ends. */
 import { watchesOf } from "../../../../../shared/contracts/actors";
+import type { Leg } from "../../../../../shared/contracts/flights";
 import { firstPart } from "../../../../../shared/text/path";
 import { currentScene } from "../../../core/scene/cluster-store";
 import type { Highlighted, RequestPath } from "../../../core/settings/ui-store";
@@ -21,56 +22,41 @@ export interface Link {
 
 export const SERVICE_END = "service:";
 
-/** As on the large map, only the arrows of the first actor have numbers. */
 function linksOf(beat: Highlighted): Link[] {
-  const paths = stagePaths(beat).filter(({ length }) => length > 1);
-  const watches = watchesOf(beat);
-  const watch = watches.find(({ to }) => !paths[0] || to === paths[0][0]);
-  const offset = watch ? 1 : 0;
-  const count = offset + Math.max(0, ...paths.map(({ length }) => length - 1));
   return [
-    ...watches.map((one): Link => {
-      const number = one === watch ? 1 : undefined;
-      return {
-        from: one.from,
-        to: one.to,
-        meaning: "watch",
-        state: "current",
-        number,
-        order: [0, count || 1],
-      };
-    }),
-    ...paths.flatMap((path, index) =>
+    ...watchesOf(beat).map(({ from, to }): Link => ({ from, to, meaning: "watch", state: "current" })),
+    ...stagePaths(beat).flatMap((path) =>
       path.slice(1).map((to, at): Link => ({
         from: path[at] ?? "",
         to,
         meaning: "request",
         state: beat.key === "refused" && at === path.length - 2 ? "failed" : "current",
-        number: index === 0 ? offset + at + 1 : undefined,
-        order: [offset + at, count],
       })),
     ),
   ];
 }
 
+export const linkOfLeg = ({ kind, from, to, isLost }: Leg): Link => ({
+  from,
+  to,
+  meaning: kind === "watch" ? "watch" : "request",
+  state: isLost ? "failed" : "current",
+});
+
 function volumeLinks({ key, about }: Highlighted): Link[] | undefined {
   const { from, node } = about.map((id) => currentScene()?.volumes[id]).find((one) => one?.from) ?? {};
   return key === "pods-back" && from
-    ? [{ from: `${from.node}/`, to: `${node}/`, meaning: "request", state: "current", order: [0, 1] }]
+    ? [{ from: `${from.node}/`, to: `${node}/`, meaning: "request", state: "current" }]
     : undefined;
 }
 
-/** A chain of causes numbers its actors instead of its arrows. */
+/** A chain of causes numbers the first arrow of each cause. */
 export function stepLinks({ captions, first }: StageHighlight): Link[] {
   const links =
     first === undefined
       ? captions.slice(0, 1).flatMap((beat) => volumeLinks(beat) ?? linksOf(beat))
       : captions.flatMap((caption, at) =>
-          linksOf(caption).map((link) => ({
-            ...link,
-            number: link.number === 1 ? first + at : undefined,
-            order: undefined,
-          })),
+          linksOf(caption).map((link, index) => (index === 0 ? { ...link, number: first + at } : link)),
         );
   return links.filter(
     ({ from, to }, at) => from !== to && links.findIndex((one) => one.from === from && one.to === to) === at,

@@ -16,7 +16,7 @@ export function usePodFlight(isEnabled: boolean): void {
         const pods = [
           ...document.querySelectorAll("#stage .pod[data-entity]:not([hidden], [data-level=dot])"),
         ];
-        const starts = new Map(pods.map((pod) => [pod, pod.getBoundingClientRect()]));
+        const starts = pods.map((pod) => ({ pod, from: pod.getBoundingClientRect() }));
         import("./pod-flight").then(
           ({ fly }) => fly(starts),
           () => undefined,

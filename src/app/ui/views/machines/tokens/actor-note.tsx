@@ -10,7 +10,7 @@ import { TokenFace } from "../../shared/kit/token";
 import { textScaleOf } from "../layout/card-plans";
 import type { StageGeometry } from "../wires/routes";
 
-function reasonText(reason: ActorReason): string {
+export function reasonText(reason: ActorReason): string {
   const words = text.tokens.reasons;
   if ("have" in reason) return words[reason.key](reason.want, reason.have);
   if ("want" in reason) return words[reason.key](reason.want, reason.before);

@@ -12,6 +12,22 @@ export interface Measurement {
   readonly boxOf: (target: Element | string | null | undefined) => Rect | undefined;
 }
 
+/** @param onMeasured is called with each element whose box is read */
+export function measure(parent: HTMLElement, onMeasured?: (element: Element) => void): Measurement {
+  const origin = parent.getBoundingClientRect();
+  // A preview scales its picture.
+  const scale = origin.width / parent.offsetWidth || 1;
+  const boxOf: Measurement["boxOf"] = (target) => {
+    const element = typeof target === "string" ? parent.querySelector(target) : target;
+    if (!element || element.getClientRects().length === 0) return undefined;
+    onMeasured?.(element);
+    const { x, y, width, height } = element.getBoundingClientRect();
+    const unscaled = (length: number): number => Math.round(length / scale);
+    return rect(unscaled(x - origin.x), unscaled(y - origin.y), unscaled(width), unscaled(height));
+  };
+  return { parent, em: Number.parseFloat(getComputedStyle(parent).fontSize), boxOf };
+}
+
 /** Plain data, which may include `data-*` hooks. */
 export type MeasuredArrow = Pick<
   ArrowProps,
@@ -32,21 +48,12 @@ export function MeasuredArrows({ route }: Props): ReactNode {
     if (!parent) return undefined;
     const observed = new Set<Element>([parent]);
     const update = (): void => {
-      const origin = parent.getBoundingClientRect();
-      // A preview scales its picture.
-      const scale = origin.width / parent.offsetWidth || 1;
-      const boxOf: Measurement["boxOf"] = (target) => {
-        const element = typeof target === "string" ? parent.querySelector(target) : target;
-        if (!element || element.getClientRects().length === 0) return undefined;
+      const measurement = measure(parent, (element) => {
         if (!observed.has(element))
           requestAnimationFrame(() => observed.has(element) && sizes.observe(element));
         observed.add(element);
-        const { x, y, width, height } = element.getBoundingClientRect();
-        const unscaled = (length: number): number => Math.round(length / scale);
-        return rect(unscaled(x - origin.x), unscaled(y - origin.y), unscaled(width), unscaled(height));
-      };
-      const em = Number.parseFloat(getComputedStyle(parent).fontSize);
-      const next = { arrows: route({ parent, em, boxOf }), em };
+      });
+      const next = { arrows: route(measurement), em: measurement.em };
       setDrawn((before) => (deepEqual(before, next) ? before : next));
     };
     // An observer also reports once at its start. Parts come and go without a render of this component.
