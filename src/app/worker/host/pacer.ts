@@ -1,6 +1,7 @@
 import type { Cluster } from "../../../cluster/cluster";
-import type { CaptionView, ClockOverride, Pace } from "../protocol/protocol";
+import type { CaptionView, ClockOverride, ClockView, Pace } from "../protocol/protocol";
 import type { Micros } from "../../../machine/kernel/time";
+import type { Wait } from "../../../scene/model/timers";
 import { flightMs } from "../../../shared/contracts/flights";
 import { Director, type Outlook } from "../pace/director";
 import { Breakpoint } from "./breakpoint";
@@ -69,6 +70,28 @@ export class Pacer {
   /** True while the director pauses for a beat to be read. */
   get holding(): boolean {
     return this.playing && this.pace.mode === "director" && (this.held || this.director.holding);
+  }
+
+  /** The timer that automatic speed is skipping, if it deserves a countdown. */
+  waitOf(outlook: (Outlook & Pick<Wait, "reason">) | undefined): ClockView["wait"] {
+    return this.pace.mode === "director" &&
+      outlook?.reason &&
+      outlook.until &&
+      this.director.isSkipping(outlook)
+      ? { reason: outlook.reason, end: outlook.until }
+      : undefined;
+  }
+
+  /** Tells whether the stage keeps a beat's scene instead of the cluster's present. */
+  beatFlags(
+    now: Micros,
+    isMoving: boolean,
+    observer?: PlaybackObserver,
+  ): Pick<ClockView, "pausedAtBeat" | "aheadOfBeat"> {
+    return {
+      ...(!isMoving && this.director.holdsAt(now) && { pausedAtBeat: true }),
+      ...(isMoving && !this.holding && observer?.hasBeats && { aheadOfBeat: true }),
+    };
   }
 
   /** Call after the cluster was replaced or advanced by other means. */

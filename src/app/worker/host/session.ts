@@ -319,10 +319,10 @@ export class Session {
     },
     stand: () => {
       const outlook = this.#recorder?.outlook();
-      const wait = this.#ownWait(outlook);
+      const wait = this.pacer.waitOf(outlook);
       return this.#classSync.position(this.#requireCluster(), this.#recorder, {
         playing: this.moving,
-        ...this.#beatFlags(),
+        ...this.pacer.beatFlags(this.now ?? 0, this.moving, this.#recorder),
         ...(!this.#recorder?.hasBeats && this.#isStoryOver(outlook) && { storyOver: true }),
         ...(wait && { wait }),
       });
@@ -405,7 +405,7 @@ export class Session {
     // The outlook derives from the scene, so it is read after the frame is built.
     const outlook = recorder.hasBeats ? undefined : recorder.outlook();
     const storyOver = this.#classSync.storyOver ?? this.#isStoryOver(outlook);
-    const wait = this.#classSync.isFollowing ? this.#ledCountdown.at(clock.time) : this.#ownWait(outlook);
+    const wait = this.#classSync.isFollowing ? this.#ledCountdown.at(clock.time) : this.pacer.waitOf(outlook);
     return {
       t: "frame",
       seq,
@@ -415,23 +415,8 @@ export class Session {
     };
   }
 
-  /** The timer that automatic speed is skipping, if it deserves a countdown. */
-  #ownWait(outlook: ReturnType<FrameRecorder["outlook"]> | undefined): ClockView["wait"] {
-    const { pace, director } = this.pacer;
-    return pace.mode === "director" && outlook?.reason && outlook.until && director.isSkipping(outlook)
-      ? { reason: outlook.reason, end: outlook.until }
-      : undefined;
-  }
-
   #isStoryOver(outlook: ReturnType<FrameRecorder["outlook"]> | undefined): boolean {
     return this.#inFlight.size === 0 && !!outlook && this.pacer.director.isIdle(this.now ?? 0, outlook);
-  }
-
-  #beatFlags(): Pick<ClockView, "pausedAtBeat" | "aheadOfBeat"> {
-    return {
-      ...(!this.moving && this.pacer.director.holdsAt(this.now ?? 0) && { pausedAtBeat: true }),
-      ...(this.flowing && this.#recorder?.hasBeats && { aheadOfBeat: true }),
-    };
   }
 
   /** Returns the terminal events since the last call. */
@@ -449,7 +434,7 @@ export class Session {
       playing: this.pacer.playing,
       pace: this.pacer.pace,
       speed: this.pacer.speed,
-      ...this.#beatFlags(),
+      ...this.pacer.beatFlags(this.now ?? 0, this.moving, this.#recorder),
       ...(override.playing !== undefined && { chosenPlaying: chosen.playing }),
       ...(breakpoint.isHit(cluster.kernel.now, this.#recorder?.changes ?? 0) && {
         breakpoint: breakpoint.serial,

@@ -6,7 +6,8 @@ import { Button } from "../../core/components/button";
 import { copyText } from "../../core/components/copy-text";
 import { download, fileName } from "../../core/components/download";
 import { screenshotOfView } from "../../core/persistence/screenshot";
-import { pausePlayback } from "../../core/persistence/share-dialog";
+import { claimClock } from "../../core/playback/clock";
+import { finishFlight } from "../../core/scene/flight";
 import { whenSettled } from "../../core/session/settled";
 import { useMermaid } from "../../views/shared/mermaid-export";
 import { getLayer, useNavigation } from "../../core/navigation/navigation";
@@ -50,7 +51,10 @@ export function CurrentViewExport({ isMermaid }: { readonly isMermaid: boolean }
   const [status, setStatus] = useState<string>();
   const showError = useCallback((error: unknown) => setStatus(messageOf(error)), []);
   // A paused map has the beat's path and labels instead of its tokens.
-  useLayoutEffect(pausePlayback, []);
+  useLayoutEffect(() => {
+    finishFlight();
+    return claimClock({ playing: false });
+  }, []);
   useEffect(() => {
     if (isMermaid) return;
     whenSettled(() => true)
