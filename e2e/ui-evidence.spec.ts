@@ -109,6 +109,6 @@ test("a lesson outlines its targets, and shows its evidence with the explanation
 test("the sequence diagram scrolls to the rows about a component, and outlines them", async ({ page }) => {
   await page.goto("/?lesson=20-three-leaders&step=2");
   await page.locator(".lesson-why").waitFor();
-  for (const hasText of ["its kube-scheduler stops leading", "acquire Lease kube-scheduler"])
+  for (const hasText of ["kube-scheduler stops leading", "acquire Lease kube-scheduler"])
     await expect(page.locator("[data-row][data-pointed]", { hasText })).toBeInViewport();
 });

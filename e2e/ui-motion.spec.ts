@@ -22,7 +22,7 @@ const watch = (page: Page): Promise<void> =>
     };
     const watched: Watched = { log: [], spoken: [] };
     Object.assign(window, { watched });
-    let flying = new Map<Element, string>();
+    let flying = new Map<HTMLElement, string>();
     new MutationObserver(() => {
       const now = new Map(
         [...document.querySelectorAll<HTMLElement>("[data-token]")].map((one) => {

@@ -9,11 +9,11 @@ import { isEnding } from "./pending-beats";
 export type ShownKinds = Set<string>;
 
 /** A beat, and the one that may follow it under the same caption. That is the caption of `keeps`. */
-const MERGES: readonly { first: CaptionKey; then: CaptionKey; keeps: "first" | "then" }[] = [
-  { first: "replicaset-made", then: "pods-created", keeps: "then" },
-  { first: "replicaset-scaled", then: "pods-created", keeps: "then" },
-  { first: "replicaset-scaled", then: "pods-deleted", keeps: "then" },
-  { first: "pods-ready", then: "endpoints-added", keeps: "first" },
+const MERGES: readonly { first: CaptionKey; next: CaptionKey; keeps: "first" | "next" }[] = [
+  { first: "replicaset-made", next: "pods-created", keeps: "next" },
+  { first: "replicaset-scaled", next: "pods-created", keeps: "next" },
+  { first: "replicaset-scaled", next: "pods-deleted", keeps: "next" },
+  { first: "pods-ready", next: "endpoints-added", keeps: "first" },
 ];
 
 /** Something is in the way, which deserves its caption every time. */
@@ -40,16 +40,16 @@ const OBSTACLES: ReadonlySet<CaptionKey> = new Set<CaptionKey>([
 const HOLD_MS = { repeat: 80, withoutFlight: 250, prelude: 1200 };
 
 /** @returns undefined if the two keep their own captions */
-export function mergeSteps(first: CaptionView, then: CaptionView): CaptionView | undefined {
-  const merge = MERGES.find((one) => one.first === first.key && one.then === then.key);
-  const isCaused = then.cause === first.id || then.about.some((id) => first.about.includes(id));
-  if (!merge || !isCaused || first.obstacle || then.obstacle) return undefined;
+export function mergeSteps(first: CaptionView, next: CaptionView): CaptionView | undefined {
+  const merge = MERGES.find((one) => one.first === first.key && one.next === next.key);
+  const isCaused = next.cause === first.id || next.about.some((id) => first.about.includes(id));
+  if (!merge || !isCaused || first.obstacle || next.obstacle) return undefined;
   return {
-    ...(merge.keeps === "first" ? first : then),
+    ...(merge.keeps === "first" ? first : next),
     at: first.at,
-    until: then.until ?? then.at,
-    about: merge.keeps === "first" ? [...new Set([...first.about, ...then.about])] : then.about,
-    flights: [...(first.flights ?? []), ...(then.flights ?? [])],
+    until: next.until ?? next.at,
+    about: merge.keeps === "first" ? [...new Set([...first.about, ...next.about])] : next.about,
+    flights: [...(first.flights ?? []), ...(next.flights ?? [])],
   };
 }
 
@@ -68,7 +68,7 @@ const KIND_VALUES: ReadonlySet<string> = new Set([
 ]);
 
 function kindOf({ key, values }: CaptionView): string {
-  const direction = "before" in values && "want" in values && Number(values.want) > Number(values.before);
+  const direction = "before" in values && "want" in values && values.want > values.before;
   const details = Object.entries(values).filter(([name]) => KIND_VALUES.has(name));
   return JSON.stringify([key, direction, details]);
 }

@@ -139,7 +139,7 @@ describe("scaling up", () => {
     ]);
     const copies = flights[0]!.stages.at(-1)!;
     expect(copies.map(({ kind, label }) => [kind, label])).toEqual(
-      Array(2).fill(["copy", { key: "field", field: "replicas", value: "4" }]),
+      Array.from({ length: 2 }, () => ["copy", { key: "field", field: "replicas", value: "4" }]),
     );
     expect(new Set(copies.map(({ from }) => from)).size).toBe(1);
   });

@@ -186,6 +186,12 @@ function placeCards(
   return { masters, workers: [...grid.cards.keys()], hosts, plans, groupOf };
 }
 
+function isWideEnough({ masterCards }: LayoutInput, detail: Detail, master: Size, band: Size): boolean {
+  const isLarge = detail === "large";
+  const minWidth = MIN_CARD_WIDTH[masterCards === "provider" ? "provider" : isLarge ? "large" : "master"];
+  return master.w >= minWidth && band.w >= (isLarge ? LARGE_BAND_WIDTH : MIN_BAND_WIDTH);
+}
+
 function tryLayout(
   input: LayoutInput,
   workerMode: WorkerMode,
@@ -216,10 +222,7 @@ function tryLayout(
     area,
     countOf(input) === 0 ? withoutWorkers : (card) => planFor(card, detail),
   );
-  const minWidth =
-    MIN_CARD_WIDTH[input.masterCards === "provider" ? "provider" : detail === "large" ? detail : "master"];
-  if (!grid || plan.w < minWidth || band.w < (detail === "large" ? LARGE_BAND_WIDTH : MIN_BAND_WIDTH))
-    return undefined;
+  if (!grid || !isWideEnough(input, detail, plan, band)) return undefined;
 
   const cards = placeCards(input, placed, grid, racks);
   const { hosts, balancer, waiting, services } = placeOutside({

@@ -78,7 +78,9 @@ export function Token({ points, ms, isFrozen, onArrival, ...face }: TokenProps):
     const { current: animation } = motion;
     if (!isFrozen || animation?.playState !== "running") return undefined;
     animation.pause();
-    return () => void (animation.playState === "paused" && animation.play());
+    return () => {
+      if (animation.playState === "paused") animation.play();
+    };
   }, [isFrozen]);
   return (
     <div
