@@ -2,12 +2,11 @@ import { diagrams } from "../../../scene/diagrams";
 import { firstRejection } from "../../../cluster/traffic/external-calls";
 import type { Cluster } from "../../../cluster/cluster";
 import { commandError } from "../../../cluster/history/history";
-import type { WorkstationResponse } from "../../../cluster/machines/workstation";
-import { SECOND } from "../../../machine/kernel/time";
 import { reportFault } from "../report-fault";
 import { lazyLookInside } from "../../../scene/inside/lazy-inside";
 import { manifestQueries } from "../../../scene/manifests/lazy-queries";
 import { isAction, isNarrated, highestNumber } from "./actions";
+import { ApiRequests } from "./api-requests";
 import { HistoryPublisher } from "./history-publisher";
 import { ExternalClients } from "./clients";
 import { ClassSync } from "./class-sync";
@@ -15,7 +14,6 @@ import type { FrameRecorder } from "./frame-recorder";
 import { poolHandlers } from "./pool-handlers";
 import { FastForward, SLICE_MS } from "./fast-forward";
 import type {
-  WorkerApiResponse,
   ClockView,
   Command,
   FromWorker,
@@ -39,8 +37,6 @@ import { BackgroundReplay } from "./background-replay";
 import { Replayer } from "./replayer";
 import { isSeekRequest } from "./seek";
 
-/** A request may take this much simulated time while the cluster is otherwise paused. */
-const REQUEST_TIMEOUT = 70 * SECOND;
 /** Wall time per tick for the standbys and the lookahead, while the main cluster plays and while it is paused. */
 const PLAYING_BUDGET_MS = 5;
 const PAUSED_BUDGET_MS = 14;
@@ -62,9 +58,7 @@ export class Session {
   readonly pacer: Pacer;
   #cluster: Cluster | undefined;
   #recorder: FrameRecorder | undefined;
-  #requests = 0;
-  /** Ids of the page's API requests that have no response yet. */
-  readonly #inFlight = new Set<string>();
+  readonly #apiRequests = new ApiRequests();
   #resumesOnAction = false;
   #isByUser = false;
   #skipsBeats = false;
@@ -223,7 +217,7 @@ export class Session {
       this.pacer.chosen.playing = false;
       this.#resumesOnAction = untilAction;
       if (untilAction || drain) this.#skipBeats();
-      if (drain) this.#terminals.drain(this.#requireCluster(), drain, () => this.#inFlight.size === 0);
+      if (drain) this.#terminals.drain(this.#requireCluster(), drain, () => this.#apiRequests.isIdle);
     },
     breakpoint: ({ time, realTime = false, skipIdle = false }) => {
       this.pacer.breakpoint.set(time, this.#recorder?.changes ?? 0);
@@ -256,7 +250,13 @@ export class Session {
 
     // Commands and queries.
     command: ({ command }) => this.#command(command),
-    request: ({ request }, reply) => this.#request(request, reply),
+    request: ({ request }, reply) => {
+      const cluster = this.#requireCluster();
+      const command = this.#apiRequests.open(cluster, request, reply);
+      this.#command(command, isAction({ command }));
+      if (!this.flowing) this.#apiRequests.awaitResponse(cluster, command.id);
+      return DEFERRED;
+    },
     trace: ({ request }, reply) => {
       this.#command({ ...request, type: "trace-request" });
       const { tracer } = this.#requireCluster();
@@ -267,7 +267,11 @@ export class Session {
     traces: () => this.#requireCluster().traces,
     rejection: ({ since }) => firstRejection(this.#requireCluster().kernel, since),
     shell: (request, reply) => {
-      if (request.isTyped && !this.pacer.override.ignoresReads) this.#catchUp();
+      // The picture catches up with the cluster, whose state the command is about to print.
+      if (request.isTyped && !this.pacer.override.ignoresReads) {
+        this.pacer.director.setReadingTime(0);
+        this.#recorder?.skipToNewest();
+      }
       this.#terminals.run(this.#requireCluster(), request, reply);
       return DEFERRED;
     },
@@ -296,7 +300,10 @@ export class Session {
     // History and branches.
     "folder-changes": (request) =>
       manifestQueries.get().folderDiff(this.#navigator.replica(request), request),
-    history: () => this.#historyResponse(),
+    history: (): HistoryResponse => {
+      const cluster = this.#requireCluster();
+      return { history: cluster.history, hash: cluster.hash(), time: cluster.kernel.now };
+    },
     save: ({ brief, upTo }) => this.#navigator.save(brief, upTo),
     recording: (request) => this.#publisher.publishRecording(request),
     viewing: ({ at }) => void (this.background.viewed = at),
@@ -374,12 +381,6 @@ export class Session {
     );
   }
 
-  /** Brings the picture up to the cluster, whose state a command is about to print. */
-  #catchUp(): void {
-    this.pacer.director.setReadingTime(0);
-    this.#recorder?.skipToNewest();
-  }
-
   /** Drops queued beats, and shows only the newest until the next action or `play`. */
   #skipBeats(): void {
     this.#skipsBeats = true;
@@ -416,7 +417,7 @@ export class Session {
   }
 
   #isStoryOver(outlook: ReturnType<FrameRecorder["outlook"]> | undefined): boolean {
-    return this.#inFlight.size === 0 && !!outlook && this.pacer.director.isIdle(this.now ?? 0, outlook);
+    return this.#apiRequests.isIdle && !!outlook && this.pacer.director.isIdle(this.now ?? 0, outlook);
   }
 
   /** Returns the terminal events since the last call. */
@@ -457,7 +458,7 @@ export class Session {
     this.clients.abortAll("the cluster was rewound or replaced");
     // Avoid the ids that its history already uses.
     const highestId = highestNumber(cluster.history.entries);
-    this.#requests = Math.max(this.#requests, highestId);
+    this.#apiRequests.reset(highestId);
     this.clients.reserveIds(highestId);
     this.#terminals.reserveIds(highestId);
     this.#publisher.begin(arrival, () => this.#classSync.onHistoryEntry(cluster));
@@ -470,7 +471,6 @@ export class Session {
     this.#skipBeats();
     this.#arrival = arrival;
     this.#terminals.reset();
-    this.#inFlight.clear();
     this.pacer.reset(cluster);
   }
 
@@ -490,32 +490,6 @@ export class Session {
     if (command.setup) this.#skipBeats();
     const outcome = cluster.apply(command);
     if (!outcome.ok) throw new RequestError(outcome.error);
-  }
-
-  #request(spec: Extract<PageRequest, { t: "request" }>["request"], reply: Reply): symbol {
-    const cluster = this.#requireCluster();
-    const command: Command = { type: "http", id: `request-${++this.#requests}`, request: spec };
-    const wrong = commandError(command);
-    if (wrong !== undefined) throw new RequestError(wrong);
-    this.#inFlight.add(command.id);
-    cluster.onResponse(command.id, (answer: WorkstationResponse) => {
-      this.#inFlight.delete(command.id);
-      reply(answer satisfies WorkerApiResponse);
-    });
-    this.#command(command, isAction({ command }));
-    if (this.flowing) return DEFERRED;
-    // While paused, advance time only until the response arrives.
-    const limit = cluster.kernel.now + REQUEST_TIMEOUT;
-    resumable(() => {
-      while (this.#inFlight.has(command.id) && (cluster.kernel.nextTime() ?? limit) < limit)
-        cluster.kernel.step();
-    });
-    return DEFERRED;
-  }
-
-  #historyResponse(): HistoryResponse {
-    const cluster = this.#requireCluster();
-    return { history: cluster.history, hash: cluster.hash(), time: cluster.kernel.now };
   }
 
   #requireCluster(): Cluster {
