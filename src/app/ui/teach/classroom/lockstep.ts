@@ -197,6 +197,9 @@ let supersede: (() => void) | undefined;
 let followed: RecordedSession | undefined;
 let busy = false;
 
+// The leader may pause before this page has reached the beat.
+useFlight.subscribe(() => tokens === "frozen" && useCluster.getState().clock.led && freezeFlight(true));
+
 export const isClusterEntry = (entry: ClassEntry): entry is ClusterEntry =>
   entry.t === "begin" || entry.t === "history" || entry.t === "stand" || entry.t === "recording";
 
@@ -305,6 +308,7 @@ async function begin({ recording, ...cluster }: Beginning, news: Update): Promis
 /** Detaches from the leader at the instant that it shows, as any action on the cluster also does. */
 export function stopFollowing(): Promise<unknown> {
   const detached = ask({ t: "alone" });
+  tokens = undefined;
   freezeFlight(false);
   if (!useCluster.getState().pinned) return detached;
   returnToPresent();
