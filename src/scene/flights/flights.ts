@@ -55,7 +55,7 @@ function replication(log: RoundLog, request: RequestRound, label: TokenLabel | u
   return [
     [{ kind: "store", from: request.process.id, to: entry.process.id, ...labelled(label) }],
     peerLegs(entry.messages, "forward", now, { kind: "forward", ...labelled(label) }).slice(0, 1),
-    peerLegs(entry.messages, "append", now, { kind: "copy", ...labelled(label) }),
+    peerLegs(entry.messages, "append", now, { kind: "replicate", ...labelled(label) }),
   ];
 }
 

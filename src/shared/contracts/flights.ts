@@ -1,6 +1,6 @@
 /** The messages behind a beat, which the page shows as tokens, and the wall time that they take. */
 
-/** What a token says. Only these few fields are ever quoted, so no label has a secret value. */
+/** A token's text. Only these few fields are ever quoted, so no label has a secret value. */
 export type TokenLabel =
   | { readonly key: "field"; readonly field: string; readonly value: string }
   | { readonly key: "create" | "delete" | "name"; readonly name: string }
@@ -8,8 +8,11 @@ export type TokenLabel =
 
 /** One message that was sent. */
 export interface Leg {
-  /** A write goes to an API server, which has etcd `store` it. A follower must `forward` it to the leader, which sends each `copy`. */
-  readonly kind: "watch" | "write" | "store" | "forward" | "copy" | "call" | "vote";
+  /**
+   * A write goes to an API server, which has etcd `store` it. A follower must `forward` it to the leader, which will
+   * `replicate` it.
+   */
+  readonly kind: "watch" | "write" | "store" | "forward" | "replicate" | "call" | "vote";
   /** The sender and the receiver, as `host/name`. */
   readonly from: string;
   readonly to: string;
@@ -47,7 +50,10 @@ export interface Flight {
 /** The members of a beat that decide how it is paced. */
 export interface PacedBeat {
   readonly flights?: readonly Flight[];
-  /** A beat like this was shown before. It has no caption while it plays, and only the `first` and `last` token of its story have labels. */
+  /**
+   * A beat like this was shown before. It has no caption while it plays, and only the `first` and `last` token of its
+   * story have labels.
+   */
   readonly repeat?: "first" | "middle" | "last";
   /** Replaces the reading time, in milliseconds. */
   readonly holdMs?: number;

@@ -33,7 +33,7 @@ export const tokens: Pick<Translations["text"], "tokens"> = {
       "no-heartbeat": "kein Heartbeat",
       "no-leader": "kein Leader antwortet",
     },
-    copies: (have, all) => `${have} von ${all} Kopien`,
+    replicated: (have, all) => `${have} von ${all} Kopien`,
     asBefore: "Dieselben Schritte wie zuvor …",
     replay: "Noch einmal erklären",
   },

@@ -32,7 +32,7 @@ export const tokens = {
       "no-heartbeat": "no heartbeat",
       "no-leader": "no leader responds",
     },
-    copies: (have: number, all: number) => `${have} of ${all} copies`,
+    replicated: (have: number, all: number) => `${have} of ${all} copies`,
     asBefore: "The same steps as before…",
     replay: "Explain again",
   },

@@ -146,7 +146,7 @@ export class Follower {
     return this.#syncPoints.find((point) => holdsBeat(point) && point.beat?.id !== beat?.id);
   }
 
-  /** Captures each beat at the same instant as the leader. @returns whether it stopped at a beat that the leader holds */
+  /** Captures each beat when the leader did. @returns whether it stopped at a beat that the leader holds */
   #run(cluster: Cluster, until: number, deadline: number, recorder: FrameRecorder): boolean {
     const scenes = this.#syncPoints.flatMap(scenesOf);
     for (;;) {

@@ -58,7 +58,7 @@ const SHAPES = {
   write: "write",
   store: "write",
   forward: "raft",
-  copy: "raft",
+  replicate: "raft",
   call: "cri",
   vote: "raft",
 };
@@ -139,7 +139,7 @@ describe("scaling up", () => {
     ]);
     const copies = flights[0]!.stages.at(-1)!;
     expect(copies.map(({ kind, label }) => [kind, label])).toEqual(
-      Array.from({ length: 2 }, () => ["copy", { key: "field", field: "replicas", value: "4" }]),
+      Array.from({ length: 2 }, () => ["replicate", { key: "field", field: "replicas", value: "4" }]),
     );
     expect(new Set(copies.map(({ from }) => from)).size).toBe(1);
   });

@@ -18,7 +18,7 @@ const HORIZON: Micros = 15 * 60 * SECOND;
 const MAX_PODS_FOR_LOOKAHEAD = 300;
 const YIELD_INTERVAL: Micros = 100 * MS;
 
-/** What a prediction depends on, besides the cluster. */
+/** The inputs of a prediction, besides the cluster. */
 interface Conditions {
   /** The number of actions so far. */
   readonly actions: number;

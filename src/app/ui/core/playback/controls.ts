@@ -12,7 +12,7 @@ export function play(): Promise<unknown> {
   return send({ t: "play" });
 }
 
-/** With `keepsBeat`, a caption that is being read keeps its scene and its tokens. Otherwise the stage shows the cluster's present. */
+/** With `keepsBeat`, the current caption keeps its scene and its tokens. Otherwise the stage shows the present. */
 export function pause(options?: OptionsOf<"pause">): Promise<unknown> {
   overruleClaims({ playing: false });
   if (options?.keepsBeat) freezeFlight(true);

@@ -37,7 +37,7 @@ export function storyOf({ clock, looking, folded }: ClusterState): Story {
   return { action, beats, index, isOpen: !next && !clock.storyOver };
 }
 
-/** True while a story that was explained before plays without captions. Its last beat has one, and so has any at rest. */
+/** True while a repeated story plays without captions. Its last beat has one, and so has any at rest. */
 export function isQuick(state: ClusterState): boolean {
   const { looking, clock } = state;
   return sceneOf(state)?.beat?.repeat !== undefined && !looking && clock.playing && !clock.storyOver;

@@ -1,21 +1,14 @@
 /** Passes the network messages of the displayed scene to the pictures that draw them. */
 import type { MessageView } from "../../../../scene/model/network";
+import { createEmitter } from "../../../../shared/data/emitter";
 
-/** Gets the messages that were just sent, or null if the scene has jumped. The scene follows in the same task. */
-type MessageListener = (sent: readonly MessageView[] | null) => void;
-
-const listeners = new Set<MessageListener>();
+const { emit, subscribe } = createEmitter<readonly MessageView[] | null>();
 
 export function addMessages(messages: readonly MessageView[]): void {
-  if (messages.length > 0) for (const listener of listeners) listener(messages);
+  if (messages.length > 0) emit(messages);
 }
 
-export function clearMessages(): void {
-  for (const listener of listeners) listener(null);
-}
+export const clearMessages = (): void => emit(null);
 
-/** @returns a function that unsubscribes */
-export function onMessages(listener: MessageListener): () => void {
-  listeners.add(listener);
-  return () => void listeners.delete(listener);
-}
+/** Reports the messages that were just sent, or null if the scene has jumped. The scene follows in the same task. */
+export const onMessages = subscribe;

@@ -17,8 +17,6 @@ const QUIET_MS = 250;
 export const displayClock = createDisplayClock();
 
 const painters = new Set<Painter>();
-/** Callbacks that update positions. They run before the painters. */
-const movers = new Set<Painter>();
 const slowPainters = new Set<SlowPainter>();
 let request = 0;
 let timer: ReturnType<typeof setTimeout> | undefined;
@@ -33,7 +31,6 @@ function loop(): void {
   const time = displayClock.timeAt(now);
   shownTime = time;
   let busy = false;
-  for (const paint of movers) busy = paint(now, time) || busy;
   for (const paint of painters) busy = paint(now, time) || busy;
   if (now - lastSlow >= SLOW_MS) {
     lastSlow = now;
@@ -66,17 +63,12 @@ export function requestSlowPaint(): void {
   if (timer === undefined) scheduleSlowFrame(prefersReducedMotion() ? SLOW_MS : QUIET_MS);
 }
 
-function addPainter(group: Set<Painter>, paint: Painter): () => void {
-  group.add(paint);
-  requestPaint();
-  return () => void group.delete(paint);
-}
-
 /** @returns a function that unsubscribes */
-export const onPaint = (paint: Painter): (() => void) => addPainter(painters, paint);
-
-/** Registers a position update, which runs first in each frame. @returns a function that unsubscribes */
-export const onMove = (paint: Painter): (() => void) => addPainter(movers, paint);
+export function onPaint(paint: Painter): () => void {
+  painters.add(paint);
+  requestPaint();
+  return () => void painters.delete(paint);
+}
 
 /** Sets a label's text. Unlike `textContent`, it keeps the text node, so `:has()` rules are not evaluated again. */
 export function paintText(label: Element | null, text: string): void {

@@ -1,16 +1,11 @@
 /** Dispatches terminal events from the worker to the terminals on the page. */
+import { createEmitter } from "../../../../shared/data/emitter";
 import type { TerminalEvent } from "../../../worker/protocol/protocol";
 
-type Listener = (news: TerminalEvent) => void;
-
-const listeners = new Set<Listener>();
+const { emit, subscribe } = createEmitter<TerminalEvent>();
 
 export function emitTerminalEvents(news: readonly TerminalEvent[]): void {
-  for (const item of news) for (const listener of listeners) listener(item);
+  for (const item of news) emit(item);
 }
 
-/** @returns a function that unsubscribes */
-export function onTerminalEvent(listener: Listener): () => void {
-  listeners.add(listener);
-  return () => void listeners.delete(listener);
-}
+export const onTerminalEvent = subscribe;

@@ -16,7 +16,7 @@ function useCopies(): number | undefined {
   const beat = useCluster(beatShown);
   const position = useFlight((state) => state.position);
   const [flight] = beat?.repeat ? [] : (beat?.flights ?? []);
-  const stage = flight?.stages.findIndex(([leg]) => leg?.kind === "copy" && leg.label) ?? -1;
+  const stage = flight?.stages.findIndex(([leg]) => leg?.kind === "replicate" && leg.label) ?? -1;
   if (!flight || stage < 0) return undefined;
   if (position?.flight === 0 && position.stage <= stage) return Number(position.stage === stage);
   return 1 + (flight.stages[stage] ?? []).filter(({ isLost }) => !isLost).length;

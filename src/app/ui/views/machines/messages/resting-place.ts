@@ -9,7 +9,7 @@ const MAX_ARC_SHARE = 0.2;
 /** The line up to the place that has the most room: the middle of its longest segment, or the top of an arc. */
 export function untilRest(points: readonly Point[], { kind }: Pick<Leg, "kind">): readonly Point[] {
   // The meter is in the middle of etcd's wire, so the place is above the receiver.
-  if ((kind === "copy" || kind === "forward" || kind === "vote") && points.length > 2)
+  if ((kind === "replicate" || kind === "forward" || kind === "vote") && points.length > 2)
     return points.slice(0, -1);
   const shares = progressOf(points).map((share, at, all) => share - (all[at - 1] ?? 0));
   const longest = Math.max(...shares);

@@ -28,7 +28,7 @@ describe("tokens", () => {
   const heartbeat = { quiet: true, token: { kind: "write", label: { key: "heartbeat" } } } as const;
 
   it("limits tokens and labels, prefers labelled messages, and never displaces a token", () => {
-    const copy = message({ token: { kind: "copy" } });
+    const copy = message({ token: { kind: "replicate" } });
     const shown = withTokensFor([], [copy, ...Array.from({ length: 30 }, () => message())], fixed);
     expect(shown).toHaveLength(MAX_TOKENS);
     expect(shown.filter(({ hasLabel }) => hasLabel)).toHaveLength(MAX_LABELS);

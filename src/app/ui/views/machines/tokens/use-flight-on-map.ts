@@ -1,4 +1,4 @@
-/** What a map draws of the current beat. The large map and the phone's share it. */
+/** The parts of the current beat that a map draws. The large map and the phone's share it. */
 import { useEffect } from "react";
 import type { Flight, Leg } from "../../../../../shared/contracts/flights";
 import { useReducedMotion } from "../../../core/hooks/use-media";
@@ -24,7 +24,7 @@ export interface FlightOnMap {
   /** The highlight whose path is drawn without tokens. */
   readonly still: StageHighlight | null;
   readonly reason: Flight["reason"];
-  /** What the actor wrote, which labels a still path. */
+  /** The actor's write, which labels a still path. */
   readonly write: Leg | undefined;
 }
 

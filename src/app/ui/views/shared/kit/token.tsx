@@ -21,7 +21,7 @@ const LOOKS: Readonly<Record<Leg["kind"], string>> = {
   write: "write",
   store: "write",
   forward: "write",
-  copy: "write",
+  replicate: "write",
   call: "call",
   vote: "vote",
 };

@@ -28,7 +28,7 @@ export function QuorumMeter(props: Meter & { readonly isBrief?: boolean }): Reac
             <>
               <b>
                 {counts === "replicas"
-                  ? text.tokens.copies(have, total)
+                  ? text.tokens.replicated(have, total)
                   : words.brief[counts === "members" ? "up" : "votes"](have, total)}
               </b>
               {result !== "elected" && counts !== "replicas" && `, ${words.brief.needs(need)}`}
