@@ -4,8 +4,9 @@ import { RequestRound } from "../../kubernetes/apiserver/request-round";
 import { EntryRound, type SentMessage } from "../../kubernetes/etcd/entry-round";
 import { raftHistoryOf } from "../../kubernetes/etcd/raft-recorder";
 import type { Message } from "../../machine/kernel/message";
+import type { Network } from "../../machine/kernel/network";
 import type { RoundLog } from "../../machine/kernel/round-log";
-import { MS, type Micros } from "../../machine/kernel/time";
+import type { Micros } from "../../machine/kernel/time";
 import { actorPathsOf, watchesOf } from "../../shared/contracts/actors";
 import type { Flight, Leg, TokenLabel } from "../../shared/contracts/flights";
 import { at } from "../../shared/data/record";
@@ -17,16 +18,19 @@ type Stages = readonly (readonly Leg[])[];
 
 /** More tokens at once could not be followed. */
 const MAX_LEGS = 8;
-/** A message between etcd's members that has not arrived after this time is lost. */
-const MAX_PEER_DELAY: Micros = 50 * MS;
 
 const labelled = (label: TokenLabel | undefined): Pick<Leg, "label"> => (label ? { label } : {});
 
-/** The first message of this kind between each two members. */
+function canArrive(network: Network, { from, to }: SentMessage): boolean {
+  const [sender, receiver] = [network.hosts.get(from), network.hosts.get(to)];
+  return !!sender && !!receiver?.processes.has("etcd") && network.passable([sender, receiver]);
+}
+
+/** The first message of this kind between each two members. One that is still on its way is left out. */
 function peerLegs(
   messages: readonly SentMessage[],
   of: SentMessage["kind"],
-  now: Micros,
+  network: Network,
   leg: Pick<Leg, "kind" | "label">,
 ): Leg[] {
   const byEnds = Map.groupBy(
@@ -34,8 +38,8 @@ function peerLegs(
     ({ from, to }) => `${from} ${to}`,
   );
   return [...byEnds.values()].flatMap(([first]) => {
-    if (!first) return [];
-    const isLost = first.arrivedAt === undefined && now - first.at > MAX_PEER_DELAY;
+    const isLost = first?.arrivedAt === undefined;
+    if (!first || (isLost && canArrive(network, first))) return [];
     return { ...leg, from: `${first.from}/etcd`, to: `${first.to}/etcd`, ...(isLost && { isLost }) };
   });
 }
@@ -51,21 +55,21 @@ function entryOf(log: RoundLog, request: RequestRound): EntryRound | undefined {
 function replication(log: RoundLog, request: RequestRound, label: TokenLabel | undefined): Stages {
   const entry = entryOf(log, request);
   if (!entry) return [];
-  const { now } = request.process;
+  const { network } = request.process.host.kernel;
   return [
     [{ kind: "store", from: request.process.id, to: entry.process.id, ...labelled(label) }],
-    peerLegs(entry.messages, "forward", now, { kind: "forward", ...labelled(label) }).slice(0, 1),
-    peerLegs(entry.messages, "append", now, { kind: "replicate", ...labelled(label) }),
+    peerLegs(entry.messages, "forward", network, { kind: "forward", ...labelled(label) }).slice(0, 1),
+    peerLegs(entry.messages, "append", network, { kind: "replicate", ...labelled(label) }),
   ];
 }
 
-function election(log: RoundLog, host: string, beat: CaptionView, now: Micros): Flight["stages"] {
+function election(log: RoundLog, host: string, beat: CaptionView, network: Network): Flight["stages"] {
   const { messages = [] } =
     raftHistoryOf(log).campaigns.findLast(
       (one) => one.candidate === host && !one.isPreVote && one.at <= beat.at,
     ) ?? {};
   return (["vote-request", "vote"] as const).map((key) =>
-    peerLegs(messages, key, now, { kind: "vote", label: { key } }),
+    peerLegs(messages, key, network, { kind: "vote", label: { key } }),
   );
 }
 
@@ -103,7 +107,7 @@ function flightOf(stages: Stages, from: Micros, { at: time, until = time }: Capt
 
 /** Empty if the beat is about no message, or the cluster has forgotten them. */
 export function flightsOf({ kernel, config, recorded }: Cluster, beat: CaptionView): Flight[] {
-  const { rounds: log, trace, now } = kernel;
+  const { rounds: log, trace, network } = kernel;
   const [fact, round] = [trace.fact(beat.id), log?.roundByFact.get(beat.id)];
   if (!log || !fact) return [];
   if (beat.key === "you-sent") return flightOf([sentRequest(log, beat)], beat.at - 1, beat);
@@ -113,7 +117,7 @@ export function flightsOf({ kernel, config, recorded }: Cluster, beat: CaptionVi
   const withReason = (flight: Flight): Flight =>
     reason ? { ...flight, reason: { ...reason, actor } } : flight;
   if (beat.key === "etcd-leads")
-    return flightOf(election(log, beat.values.host, beat, now), beat.at - 1, beat).map(withReason);
+    return flightOf(election(log, beat.values.host, beat, network), beat.at - 1, beat).map(withReason);
 
   const watches = watchesOf(beat).map(({ from, to, kind, name }): Leg => ({
     kind: "watch",

@@ -44,7 +44,7 @@ export const watchToken = ({ type, object }: WatchEvent): MessageToken | undefin
 export function raftToken(type: MessageType, entries: number, isRejected: boolean): MessageToken | undefined {
   if (type === "MsgProp") return { kind: "forward" };
   if (type === "MsgApp" && entries > 0) return { kind: "replicate" };
-  if (type === "MsgVote" || type === "MsgPreVote") return { kind: "vote", label: { key: "vote-request" } };
-  const isVote = (type === "MsgVoteResp" || type === "MsgPreVoteResp") && !isRejected;
-  return isVote ? { kind: "vote", label: { key: "vote" } } : undefined;
+  if (type === "MsgVote") return { kind: "vote", label: { key: "vote-request" } };
+  // A pre-vote has no token, since its members would seem to vote twice.
+  return type === "MsgVoteResp" && !isRejected ? { kind: "vote", label: { key: "vote" } } : undefined;
 }

@@ -69,6 +69,7 @@ export function MessageTokens({ layout, route }: MessageTokensProps): ReactNode 
           leg={leg}
           points={isReduced ? standingAtEnd(way) : way}
           ms={rests ? ms / 2 : isReduced ? 2 * ms : ms}
+          within={layout.size.w}
           hasLabel={hasLabel}
           isFrozen={!isPlaying && !rests}
           onArrival={rests ? undefined : () => remove(token)}

@@ -11,34 +11,24 @@ import { tokensArrived, type FlightPosition } from "../../../core/scene/flight";
 import { useHighlight } from "../../selection/use-highlight";
 import type { Point } from "../../shared/kit/geometry";
 import { measure } from "../../shared/kit/measured-arrows";
-import { Token, TokenFace, tokenText } from "../../shared/kit/token";
+import { Token, TokenFace } from "../../shared/kit/token";
+import { useTruth } from "../../shared/use-scene";
 import { reasonText } from "../tokens/actor-note";
-import { useDrawsFlights, useFlightOnMap, type FlightOnMap } from "../tokens/use-flight-on-map";
+import { stagesOf, useDrawsFlights, useFlightOnMap, type FlightOnMap } from "../tokens/use-flight-on-map";
 import { linkRouter, StepArrows } from "./step-arrows";
 import { linkOfLeg, stepLinks, type Link } from "./step-links";
-
-/** The width of a label's letter, and of its padding and icon (em). */
-const LABEL = { letter: 0.55, around: 2 };
 
 interface RoutedLeg {
   readonly leg: Leg;
   readonly points: readonly Point[];
+  readonly within: number;
 }
 
-/** A token keeps its whole label on the map, although its line may run along the edge. */
-function routeLegs(map: HTMLElement, legs: readonly Leg[], hasLabel: boolean): RoutedLeg[] {
-  const measurement = measure(map);
-  const route = linkRouter(measurement);
+function routeLegs(map: HTMLElement, legs: readonly Leg[]): RoutedLeg[] {
+  const route = linkRouter(measure(map));
   return legs.flatMap((leg) => {
     const way = route(linkOfLeg(leg));
-    if (!way) return [];
-    const letters = hasLabel && leg.label ? tokenText(leg.label).length : 0;
-    const margin = letters && ((letters * LABEL.letter + LABEL.around) * measurement.em) / 2;
-    const points = [way.ends[0], ...way.points, way.ends[1]].map(([x, y]): Point => [
-      Math.max(margin, Math.min(map.offsetWidth - margin, x)),
-      y,
-    ]);
-    return { leg, points };
+    return way ? { leg, points: [way.ends[0], ...way.points, way.ends[1]], within: map.offsetWidth } : [];
   });
 }
 
@@ -48,9 +38,8 @@ function StageTokens({ position }: { readonly position: FlightPosition }): React
   const layer = useRef<HTMLDivElement>(null);
   const [tokens, setTokens] = useState<readonly RoutedLeg[]>();
   const hasLabel = hasLabels(beat, flight, stage);
-  const route = useEffectEvent((map: HTMLElement) =>
-    routeLegs(map, beat.flights?.[flight]?.stages[stage] ?? [], hasLabel),
-  );
+  const truth = useTruth();
+  const route = useEffectEvent((map: HTMLElement) => routeLegs(map, stagesOf(position, truth)[stage] ?? []));
   useLayoutEffect(() => {
     const map = layer.current?.parentElement;
     if (map) setTokens(route(map));
@@ -75,10 +64,12 @@ function StageTokens({ position }: { readonly position: FlightPosition }): React
 }
 
 /** The lines that the flight has passed, or the still path. */
-function linksOf({ position, still }: Pick<FlightOnMap, "position" | "still">): readonly Link[] {
+function linksOf(
+  { position, still }: Pick<FlightOnMap, "position" | "still">,
+  truth: boolean,
+): readonly Link[] {
   if (!position) return still ? stepLinks(still) : [];
-  const { stages = [] } = position.beat.flights?.[position.flight] ?? {};
-  return stages
+  return stagesOf(position, truth)
     .slice(0, position.stage + 1)
     .flat()
     .map(linkOfLeg);
@@ -88,9 +79,10 @@ function linksOf({ position, still }: Pick<FlightOnMap, "position" | "still">): 
 export function PhoneBeat({ request }: { readonly request?: readonly Link[] | undefined }): ReactNode {
   useDrawsFlights();
   const { position, still } = useFlightOnMap(useHighlight());
+  const truth = useTruth();
   const links = useMemo(
-    () => (request && !position ? request : linksOf({ position, still })),
-    [request, position, still],
+    () => (request && !position ? request : linksOf({ position, still }, truth)),
+    [request, position, still, truth],
   );
   return (
     <>

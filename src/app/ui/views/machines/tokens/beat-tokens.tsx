@@ -3,12 +3,14 @@ import { useEffect, useMemo, type ReactNode } from "react";
 import { hasLabels } from "../../../../../shared/contracts/flights";
 import { tokensArrived, type FlightPosition } from "../../../core/scene/flight";
 import { Arrow, Arrows } from "../../shared/kit/arrow";
+import { lengthOf } from "../../shared/kit/polyline";
 import { Token } from "../../shared/kit/token";
-import { podsOn } from "../../shared/use-scene";
+import { podsOn, useTruth } from "../../shared/use-scene";
 import { textSizeOf } from "../layout/card-plans";
 import { createRouter, type StageGeometry } from "../wires/routes";
 import { BEND_RADIUS } from "../wires/wire-paths";
 import { tokenRoute } from "./token-routes";
+import { stagesOf } from "./use-flight-on-map";
 
 interface BeatTokensProps {
   readonly layout: StageGeometry;
@@ -18,12 +20,16 @@ interface BeatTokensProps {
 export function BeatTokens({ layout, position }: BeatTokensProps): ReactNode {
   const { beat, flight, stage, ms, isFrozen } = position;
   const route = useMemo(() => createRouter(layout, podsOn), [layout]);
-  const stages = beat.flights?.[flight]?.stages ?? [];
+  const stages = stagesOf(position, useTruth());
   const isLabelled = hasLabels(beat, flight, stage);
   const tokens = (stages[stage] ?? []).flatMap((leg) => {
     const points = tokenRoute(layout, route, leg, isLabelled && leg.label !== undefined);
-    return points.length > 0 ? { leg, points } : [];
+    return points.length > 0 ? { leg, points, length: lengthOf(points) } : [];
   });
+  // Tokens of one sender have one speed, so that their labels coincide until their lines part.
+  const longestOf = (from: string): number =>
+    Math.max(1, ...tokens.flatMap(({ leg, length }) => (leg.from === from ? length : [])));
+  const last = tokens.findLast(({ leg, length }) => length >= longestOf(leg.from)) ?? tokens.at(-1);
   const isEmpty = tokens.length === 0;
   useEffect(() => {
     if (isEmpty && !position.isFrozen) tokensArrived(position);
@@ -45,14 +51,16 @@ export function BeatTokens({ layout, position }: BeatTokensProps): ReactNode {
           />
         ))}
       </Arrows>
-      {tokens.map((token, at) => (
+      {tokens.map((token) => (
         <Token
           key={`${beat.id} ${flight} ${stage} ${token.leg.from} ${token.leg.to} ${token.leg.kind}`}
-          {...token}
-          ms={ms}
+          leg={token.leg}
+          points={token.points}
+          ms={(ms * token.length) / longestOf(token.leg.from)}
+          within={layout.size.w}
           hasLabel={isLabelled}
           isFrozen={isFrozen}
-          onArrival={at === tokens.length - 1 ? () => tokensArrived(position) : undefined}
+          onArrival={token === last ? () => tokensArrived(position) : undefined}
         />
       ))}
     </div>

@@ -19,6 +19,10 @@ export function useDrawsFlights(): void {
   }, [isReduced]);
 }
 
+/** The stages of the current flight. A lost message would reveal a failure while the actual state is hidden. */
+export const stagesOf = ({ beat, flight }: FlightPosition, truth: boolean): Flight["stages"] =>
+  (beat.flights?.[flight]?.stages ?? []).map((legs) => legs.filter(({ isLost }) => truth || !isLost));
+
 export interface FlightOnMap {
   readonly position: FlightPosition | null;
   /** The highlight whose path is drawn without tokens. */

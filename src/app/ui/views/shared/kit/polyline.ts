@@ -24,6 +24,9 @@ export function endAngle(points: readonly Point[]): number {
   return (Math.atan2(y - y0, x - x0) * 180) / Math.PI;
 }
 
+export const lengthOf = (points: readonly Point[]): number =>
+  points.reduce((sum, point, at) => sum + distance(points[at - 1] ?? point, point), 0);
+
 /** The share of the whole length at each point. */
 export function progressOf(points: readonly Point[]): number[] {
   let length = 0;

@@ -8,7 +8,7 @@ import type { Point } from "./geometry";
 import { progressOf } from "./polyline";
 import "./token.css";
 
-export function tokenText(label: TokenLabel): string {
+function tokenText(label: TokenLabel): string {
   const words = text.tokens.labels;
   if (label.key === "field") return `${label.field}: ${label.value}`;
   if (label.key === "name") return label.name;
@@ -45,13 +45,15 @@ export function TokenFace({ leg: { kind, label, isLost }, hasLabel = true }: Fac
 interface TokenProps extends FaceProps {
   readonly points: readonly Point[];
   readonly ms: number;
+  /** The width of the picture, which a label does not leave. */
+  readonly within?: number;
   readonly isFrozen?: boolean | undefined;
   readonly onArrival?: (() => void) | undefined;
 }
 
 /** Moves an element along a line at an even speed. */
-export function keyframesAlong(points: readonly Point[]): Keyframe[] {
-  const offsets = progressOf(points);
+export function keyframesAlong(points: readonly Point[], timedBy = points): Keyframe[] {
+  const offsets = progressOf(timedBy);
   return points.map(([x, y], at) => ({ transform: `translate(${x}px, ${y}px)`, offset: offsets[at] || 0 }));
 }
 
@@ -59,14 +61,27 @@ export function keyframesAlong(points: readonly Point[]): Keyframe[] {
 const LOST_AT = 0.7;
 
 /** Give it a new key for each journey. If the line changes meanwhile, the token keeps its old one. */
-export function Token({ points, ms, isFrozen, onArrival, ...face }: TokenProps): ReactNode {
+export function Token({
+  points,
+  ms,
+  within = Infinity,
+  isFrozen,
+  onArrival,
+  ...face
+}: TokenProps): ReactNode {
   const ref = useRef<HTMLDivElement>(null);
   const motion = useRef<Animation>(undefined);
   const { kind, from, to, isLost } = face.leg;
   const arrive = useEffectEvent(() => onArrival?.());
   const start = useEffectEvent((element: HTMLElement) => {
     const share = isLost ? LOST_AT : 1;
-    return element.animate(keyframesAlong(points), { duration: ms / share, iterations: share, fill: "both" });
+    const half = element.offsetWidth / 2;
+    const inside = points.map(([x, y]): Point => [Math.max(half, Math.min(x, within - half)), y]);
+    return element.animate(keyframesAlong(inside, points), {
+      duration: ms / share,
+      iterations: share,
+      fill: "both",
+    });
   });
   useLayoutEffect(() => {
     if (!ref.current) return undefined;
