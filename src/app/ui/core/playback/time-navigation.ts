@@ -181,6 +181,7 @@ function advancePlayback(wallMs: number): boolean {
   if (!looking || !folded || !recording) return false;
   const directed = clock.pace.mode === "director";
   if (directed) director.elapse(wallMs);
+  else playedBeat = undefined;
   if (directed && director.holding) return true;
   const next = directed ? nextBeat(recording, looking) : undefined;
   const speed = speedOf(clock.pace, looking.time, next);

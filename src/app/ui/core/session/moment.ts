@@ -12,6 +12,7 @@ import type { RequestOf } from "../../../worker/protocol/protocol";
 import type { RecordingDetail } from "../../../worker/protocol/recording-detail";
 import type { SlideRecording } from "../../../worker/protocol/slide-recording";
 import { currentScene, isHeld, useCluster } from "../scene/cluster-store";
+import { finishFlight } from "../scene/flight";
 import { sandboxHandler } from "./code-consent";
 import type { Instant } from "../scene/recording";
 import { OWN, type Activity } from "./activities";
@@ -99,8 +100,9 @@ export interface Moment extends StepDetails {
   readonly plays?: { readonly done: number; readonly steps?: readonly MomentStep[] | undefined } | undefined;
 }
 
-/** The displayed state as a moment without title and notes. Changes nothing. Its session lasts until `end`. */
+/** The displayed state as a moment without title and notes. Tokens arrive first. Its session lasts until `end`. */
 export async function captureMoment(end?: Instant): Promise<Moment> {
+  finishFlight();
   const state = useCluster.getState();
   const { clock, looking } = state;
   const view = currentView();

@@ -16,7 +16,12 @@ import type { PublicResult } from "../../learn/search/search";
 import { hasSession, isFigure } from "../../core/navigation/address";
 import { currentScene, useCluster } from "../../core/scene/cluster-store";
 import { send, traceRequest } from "../../core/session/session-transport";
-import { goBack, lookAtTime, returnToPresent } from "../../core/playback/time-navigation";
+import {
+  goBack,
+  lookAtTime,
+  returnToPresent,
+  toggleRecordingPlayback,
+} from "../../core/playback/time-navigation";
 import { toPublicScene, type PublicScene } from "../../../i18n/public-scene";
 import type { OneFileContent } from "../../../../shared/contracts/one-file";
 import type { FilesApi } from "../../panels/files/api";
@@ -209,7 +214,10 @@ export const automation: Kubarium = {
   scene,
   run: (command) => send({ t: "command", command }, "script"),
   runUntil,
-  pause: () => pause({ keepsBeat: true }),
+  pause() {
+    if (useCluster.getState().looking?.playing) toggleRecordingPlayback();
+    return pause({ keepsBeat: true });
+  },
   resume() {
     returnToPresent();
     return play();

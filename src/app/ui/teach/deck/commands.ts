@@ -27,6 +27,7 @@ import {
 } from "./deck-list";
 import { loadDeck, useDeck } from "./deck-store";
 import { fileOf, usedImages } from "./images/deck-images";
+import { finishFlight } from "../../core/scene/flight";
 import { hasSteps, withoutSteps, type DeckMoment } from "./kept-slide";
 import { captureWithSteps, displayedAction } from "./moment-with-steps";
 import { outlineOf } from "./outline";
@@ -53,6 +54,7 @@ async function capture(
   content: Promise<Moment | undefined>,
   store: (moment: DeckMoment) => Promise<KeptPlace | undefined>,
 ): Promise<void> {
+  finishFlight();
   const picture = captureThumbnail();
   // A tour sets the displayed time itself, after its moment has opened.
   const outline = isLayerOpen("tour") ? "" : outlineOf(currentScene());

@@ -161,7 +161,7 @@ function ReplayButton(): ReactNode {
   );
   return (
     isOffered && (
-      <Button data-action="explain-again" onClick={replayStory}>
+      <Button className="pointer-events-auto" data-action="explain-again" onClick={replayStory}>
         {text.tokens.replay}
       </Button>
     )
