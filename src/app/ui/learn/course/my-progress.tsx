@@ -94,13 +94,13 @@ function PrintedReport({ summary, rows, missed }: ReportProps): ReactNode {
         {words.title} <small>{today}</small>
       </h1>
       <p className="mb-2">{summary}</p>
-      <div className="text-xs leading-tight [&_:is(th,td)]:py-[0.5pt]!">
+      <div className="[zoom:0.88] leading-tight [&_:is(th,td)]:py-[0.5pt]!">
         <LessonTable rows={rows} />
         <LabTable />
         <IncidentTable />
       </div>
       {missed.length > 0 && <h2>{words.missed}</h2>}
-      <ul className="columns-2 text-xs leading-tight">
+      <ul className="columns-2 [zoom:0.88] leading-tight">
         {missed.slice(0, MAX_PRINTED_QUESTIONS).map((one) => (
           <li key={placeOf(one)} className="break-inside-avoid pt-[2pt]">
             <b>{placeOf(one)}:</b> {one.question}
