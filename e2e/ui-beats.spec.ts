@@ -26,6 +26,11 @@ test("one click powers off a worker, and captions narrate the recovery in order"
   await page.keyboard.press("p");
   // Playing on would race with the checks.
   await page.evaluate(() => window.kubarium.pause());
+  for (const key of ["power-lost", "users-fail"])
+    if (await captionFor(page, key).isVisible()) {
+      await page.keyboard.press("PageDown");
+      await expect(captionFor(page, key)).toBeHidden();
+    }
   let first: readonly string[] | undefined;
   for (const key of [
     "node-silent",

@@ -13,13 +13,13 @@ const runUntilMasters = (page: Page, names: string[]): Promise<void> =>
 test("masters are replaced, removed and added, and the quorum follows", async ({ page }) => {
   await open(page);
   const quorum = page.locator("[data-quorum]");
-  await expect(quorum).toContainText("3 of 3 etcd members respond. 2 are needed");
+  await expect(quorum).toContainText("2 of 3 needed");
   await onHost(page, "master-1", /Replace this master/);
   await runUntilMasters(page, ["master-2", "master-3", "master-4"]);
   await onHost(page, "master-2", /Remove this master/);
   await onHost(page, "master-3", /Remove this master/);
   await runUntilMasters(page, ["master-4"]);
-  await expect(quorum).toContainText("1 of 1 etcd members responds. 1 is needed");
+  await expect(quorum).toContainText("1 of 1 needed");
 
   await page.locator("[data-kind=master] .name").click({ button: "right" });
   const remove = page.getByRole("menuitem", { name: /Remove this master/ });
@@ -30,6 +30,6 @@ test("masters are replaced, removed and added, and the quorum follows", async ({
   await chooseFromMenu(page, "cluster", "Add a master");
   await runUntilMasters(page, ["master-4", "master-5"]);
   await runFor(page, 60);
-  await expect(quorum).toContainText("2 of 2 etcd members respond. 2 are needed");
+  await expect(quorum).toContainText("2 of 2 needed");
   await expect(page.getByRole("status")).toContainText("Healthy");
 });

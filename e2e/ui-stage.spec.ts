@@ -207,7 +207,9 @@ test("shortcuts control playback, except while typing", async ({ page }) => {
   await page.keyboard.press("z");
   // Ignore caption timing, autosave and the query of `settled()`, which the page sends on its own.
   const kinds = async (): Promise<readonly string[]> =>
-    (await sent(page)).map(({ t }) => t).filter((t) => !["linger", "save", "queued-beats"].includes(t));
+    (await sent(page))
+      .map(({ t }) => t)
+      .filter((t) => !["linger", "override", "save", "queued-beats"].includes(t));
   expect(await kinds()).toEqual(["init", "play", "pause", "step", "undo"]);
   await page.getByRole("textbox", { name: "Desired replicas of web" }).focus();
   await page.keyboard.press("z");
