@@ -106,7 +106,7 @@ it.each([
   ["slow", { type: "set-link", a: "master-1", b: "master-3", delay: 500_000, lossPpm: 0 }, []],
 ] as const)("does not draw a %s copy of a write as delivered", (_, command, expected) => {
   send({ t: "command", command });
-  const [first] = play(scale(4)).filter(({ beat }) => beat.flights);
+  const first = play(scale(4)).find(({ beat }) => beat.flights);
   const copies = legsOf(first!.beat).filter(({ kind, to }) => kind === "replicate" && to === "master-1/etcd");
   expect(copies.map(({ to, isLost }) => [to, isLost])).toEqual(expected);
 });

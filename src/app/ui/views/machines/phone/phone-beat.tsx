@@ -102,7 +102,7 @@ export function PhoneNote({ withUser = false }: { readonly withUser?: boolean })
   const { position, still, reason, write } = useFlightOnMap(useHighlight());
   const config = useCluster((state) => state.config);
   const hasUser =
-    withUser && linksOf({ position, still }).some(({ from }) => firstPart(from) === "workstation");
+    withUser && linksOf({ position, still }, true).some(({ from }) => firstPart(from) === "workstation");
   return (
     <span className="phone-note" aria-hidden>
       <span>
