@@ -89,7 +89,9 @@ test("without a quorum, requests for votes are lost, and a write waits at the AP
   await page.evaluate(() => window.kubarium.resume());
   await plus(page);
   const write = page.locator("[data-write-state]");
-  await expect(write).toBeVisible({ timeout: 20_000 });
+  // It is sent on only once an API server has received it.
+  await expect(page.locator("[data-etcd-message=write]")).toBeAttached({ timeout: 20_000 });
+  await expect(write).toBeVisible();
   await page.evaluate(() => window.kubarium.pause());
   await expect(write).toHaveText("replicas: 4 · waits");
   expect((await log()).join("\n")).toMatch(

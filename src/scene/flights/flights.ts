@@ -73,20 +73,6 @@ function election(log: RoundLog, host: string, beat: CaptionView, network: Netwo
   );
 }
 
-/** The user's request, if it has reached an API server. It may be lost before, on a connection to a failed one. */
-function sentRequest({ trails }: RoundLog, beat: CaptionView & { readonly key: "you-sent" }): Leg[] {
-  const request = trails
-    .find(({ fact }) => fact === beat.id)
-    ?.rounds.filter((round) => round instanceof RequestRound)
-    .find(({ client }) => client.host.kind === "workstation");
-  const { deed } = beat.values;
-  const label: TokenLabel | undefined =
-    deed?.key === "scale" ? { key: "field", field: "replicas", value: `${deed.values.replicas}` } : undefined;
-  return request
-    ? [{ kind: "write", from: request.client.id, to: request.process.id, ...labelled(label) }]
-    : [];
-}
-
 /** One leg for each receiver among the messages. */
 const legsOf = (messages: readonly Message[], leg: Pick<Leg, "kind" | "label">): Leg[] => [
   ...new Map(
@@ -110,7 +96,6 @@ export function flightsOf({ kernel, config, recorded }: Cluster, beat: CaptionVi
   const { rounds: log, trace, network } = kernel;
   const [fact, round] = [trace.fact(beat.id), log?.roundByFact.get(beat.id)];
   if (!log || !fact) return [];
-  if (beat.key === "you-sent") return flightOf([sentRequest(log, beat)], beat.at - 1, beat);
   const request = round instanceof RequestRound ? round : undefined;
   const reason = reasonOf(beat, request?.caller ?? round, recorded);
   const actor = request?.client.id ?? beat.path?.[0] ?? "";

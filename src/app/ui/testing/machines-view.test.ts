@@ -104,24 +104,6 @@ it("says at once that a write without a quorum waits, and later where it has fai
   expect(etcd().blocked?.state).toMatch(/timed-out|failed/);
 });
 
-it.each([8, 25])(
-  "sends a write's token only to an API server that received it, %i s without a quorum",
-  (wait) => {
-    const { act, run, scale, etcd, builder } = start();
-    for (const host of ["master-2", "master-3"]) act({ type: "power-off", host });
-    run(wait);
-    scale(4);
-    run(0.5);
-    while (builder.beat?.key !== "you-sent" && builder.showNextBeat());
-    const legs = builder.beat!.flights?.flatMap(({ stages }) => stages.flat()) ?? [];
-    const { server } = etcd().blocked!;
-    expect(server).toBe(wait === 25 ? "master-1" : undefined);
-    expect(legs.map(({ from, to }) => `${from} ${to}`)).toEqual(
-      server ? ["workstation/kubectl master-1/kube-apiserver"] : [],
-    );
-  },
-);
-
 it.each([
   ["noPower", { type: "power-off", host: "worker-2" }],
   ["cutOff", { type: "cut", a: "worker-2", b: "*", direction: "both" }],

@@ -1,10 +1,13 @@
 /** Draws the votes of an election, and where the user's write waits without a quorum. */
-import { use, type ReactNode } from "react";
+import { use, useState, type ReactNode } from "react";
+import type { TokenLabel } from "../../../../../shared/contracts/flights";
 import { text } from "../../../../i18n/text";
-import { useCluster } from "../../../core/scene/cluster-store";
+import { useReducedMotion } from "../../../core/hooks/use-media";
+import { playbackOf, useCluster } from "../../../core/scene/cluster-store";
 import { useFlight } from "../../../core/scene/flight";
 import { Arrow, Arrows } from "../../shared/kit/arrow";
 import { bottom, centreY, line, right, type Point } from "../../shared/kit/geometry";
+import { Token, tokenText } from "../../shared/kit/token";
 import type { Transfer } from "../../shared/masters/model";
 import { podsOn } from "../../shared/use-scene";
 import { textSizeOf } from "../layout/card-plans";
@@ -48,6 +51,47 @@ function Vote({ layout, kind, from, to, state }: OnMap & Transfer): ReactNode {
 
 const KUBECTL = "workstation/kubectl";
 
+interface WaitingTokenProps extends Pick<BlockedRequest, "state"> {
+  /** The line from the user, which ends where the token stays. */
+  readonly points: readonly Point[];
+  /** The API server, if it is known. */
+  readonly to: string | undefined;
+  readonly label: TokenLabel | undefined;
+}
+
+const TRAVEL_MS = 1100;
+
+/** Travels during playback, once its API server is known. Give it a new key for each write. */
+function WaitingToken({ points, to, label, state }: WaitingTokenProps): ReactNode {
+  const isPlaying = useCluster((cluster) => playbackOf(cluster).playing);
+  const canTravel = !useReducedMotion() && !document.body.inert && isPlaying && state === "pending";
+  const [hasArrived, setArrived] = useState(!canTravel);
+  if (!canTravel && !hasArrived) setArrived(true);
+  const travels = !hasArrived && to !== undefined;
+  const [left, top] = points.at(-1) ?? [];
+  return (
+    <div className="text-(length:--text)">
+      {travels && (
+        <Token
+          leg={{ kind: "write", from: KUBECTL, to, ...(label && { label }) }}
+          points={points}
+          ms={TRAVEL_MS}
+          onArrival={() => setArrived(true)}
+        />
+      )}
+      <p
+        className={travels ? "token blocked-write invisible" : "token blocked-write"}
+        data-write-state={state}
+        data-lost={state !== "pending" || undefined}
+        style={{ left, top }}
+      >
+        {label && `${tokenText(label)} · `}
+        <b>{state === "pending" ? text.stage.waitingWrite : text.masters.results[state]}</b>
+      </p>
+    </div>
+  );
+}
+
 /** The request stays at the API server that has received it, which cannot store it, or else at the load balancer. */
 function BlockedWrite({ layout, request }: OnMap & { readonly request: BlockedRequest }): ReactNode {
   const { server, state } = request;
@@ -60,29 +104,37 @@ function BlockedWrite({ layout, request }: OnMap & { readonly request: BlockedRe
     [right(you), centreY(you)],
     [balancer.x, centreY(you)],
   ];
+  const toServer = (id: string): Point[] => [
+    [layout.hub[0], balancer.y],
+    ...points(KUBECTL, `${id}/kube-apiserver`).filter(([, y]) => y < balancer.y),
+  ];
   const size = textSizeOf(layout.detail);
   const card = server === undefined ? undefined : layout.hosts.get(cardOf(layout, server));
-  const toServer = card ? points(KUBECTL, `${server}/kube-apiserver`).filter(([, y]) => y < balancer.y) : [];
-  const [port] = toServer.at(-1) ?? [];
+  const to = server === undefined ? undefined : `${server}/kube-apiserver`;
+  const toCard = to === undefined ? [] : points(KUBECTL, to);
+  const [port] = toCard.at(-1) ?? [];
   // It stays on the API server's line, at the edge of the card, where it covers no name.
-  const place =
+  const way: Point[] =
     card && port !== undefined
-      ? { left: port, top: bottom(card) + 0.15 * size }
-      : { left: (right(you) + balancer.x) / 2, top: centreY(you) };
+      ? [...toCard.filter(([, y]) => y > bottom(card)), [port, bottom(card) + 0.15 * size]]
+      : [[(right(you) + balancer.x) / 2, centreY(you)]];
   const isNamed = action?.key === "scale" && balancer.x - right(you) > 13 * size;
+  const label: TokenLabel | undefined = isNamed
+    ? { key: "field", field: "replicas", value: `${action.values.replicas}` }
+    : undefined;
   return (
     <>
       <Arrows em={size} className="beat-path">
         <Arrow
           points={toBalancer}
           meaning="request"
-          state={card || state === "pending" ? "current" : "failed"}
+          state={to || state === "pending" ? "current" : "failed"}
         />
-        {card && (
+        {server && to && (
           <>
-            <Arrow points={[[layout.hub[0], balancer.y], ...toServer]} meaning="request" state="current" />
+            <Arrow points={toServer(server)} meaning="request" state="current" />
             <Arrow
-              points={points(`${server}/kube-apiserver`, `${server}/etcd`)}
+              points={points(to, `${server}/etcd`)}
               meaning="request"
               state="failed"
               data-etcd-message="write"
@@ -90,17 +142,13 @@ function BlockedWrite({ layout, request }: OnMap & { readonly request: BlockedRe
           </>
         )}
       </Arrows>
-      <div className="text-(length:--text)">
-        <p
-          className="token blocked-write"
-          data-write-state={state}
-          data-lost={state !== "pending" || undefined}
-          style={place}
-        >
-          {isNamed && `replicas: ${action.values.replicas} · `}
-          <b>{state === "pending" ? text.stage.waitingWrite : text.masters.results[state]}</b>
-        </p>
-      </div>
+      <WaitingToken
+        key={request.action}
+        points={way}
+        to={way.length > 1 ? to : undefined}
+        label={label}
+        state={state}
+      />
     </>
   );
 }
@@ -118,7 +166,7 @@ export function EtcdArrows({ layout }: OnMap): ReactNode {
           ))}
         </Arrows>
       )}
-      {blocked && !isFlying && <BlockedWrite layout={layout} request={blocked} />}
+      {blocked && <BlockedWrite layout={layout} request={blocked} />}
     </>
   );
 }

@@ -2,7 +2,6 @@
 import { useEffect, useMemo, useState, type PropsWithChildren, type ReactNode } from "react";
 import { useShallow } from "zustand/react/shallow";
 import type { MastersView } from "../../../../../scene/masters/types";
-import { firstPart } from "../../../../../shared/text/path";
 import { listsOf, sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { useQuery, type Query } from "../../../core/scene/use-query";
 import { sendToWorker } from "../../../core/session/worker-connection";
@@ -41,9 +40,7 @@ export function MastersProvider({ children }: PropsWithChildren): ReactNode {
     useShallow((state) => {
       const beat = sceneOf(state)?.beat;
       if (beat?.key !== "you-sent") return undefined;
-      const receiver = beat.flights?.[0]?.stages[0]?.[0]?.to;
-      const action = state.clock.marks.findLast(({ at }) => at <= beat.at)?.done;
-      return { at: beat.at, action, server: receiver && firstPart(receiver) };
+      return { at: beat.at, action: state.clock.marks.findLast(({ at }) => at <= beat.at)?.done };
     }),
   );
   // The masters' views change with every write. Comparing by content keeps the map from rendering each time.

@@ -32,11 +32,13 @@ const AT_REST: MastersView = {
 export function mastersStateOf(
   view: MastersView | undefined,
   plane: Parameters<typeof mastersModel>[1],
-  sent?: Pick<ClientRequest, "at" | "action" | "server">,
+  sent?: Pick<ClientRequest, "at" | "action">,
 ): MastersState {
   const { members, meter, transfers, request: recorded } = mastersModel(view ?? AT_REST, plane);
   const isUnrecorded = sent && (recorded?.at ?? -1) < sent.at;
-  const request: BlockedRequest | undefined = isUnrecorded ? { ...sent, state: "pending" } : recorded;
+  const request: BlockedRequest | undefined = isUnrecorded
+    ? { ...sent, state: "pending", server: undefined }
+    : recorded;
   const isElection = meter.counts === "votes" || meter.counts === "pre-votes";
   // A write's copies have their own picture, so the map's meter counts only members and votes.
   const { meter: ofMembers } = mastersModel(AT_REST, plane);

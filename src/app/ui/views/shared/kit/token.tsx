@@ -8,7 +8,7 @@ import type { Point } from "./geometry";
 import { progressOf } from "./polyline";
 import "./token.css";
 
-function tokenText(label: TokenLabel): string {
+export function tokenText(label: TokenLabel): string {
   const words = text.tokens.labels;
   if (label.key === "field") return `${label.field}: ${label.value}`;
   if (label.key === "name") return label.name;
