@@ -51,7 +51,11 @@ function StatusLabel({ tone, title, more, brief }: Status & { readonly brief?: s
       <span className="health-title" data-brief={brief}>
         <span>{title}</span>
       </span>
-      {more > 0 && <span className="health-more"> {text.health.more(more)}</span>}
+      {more > 0 && (
+        <span className="health-more" data-count={more}>
+          <span> {text.health.more(more)}</span>
+        </span>
+      )}
     </>
   );
 }
