@@ -76,7 +76,7 @@ it("labels the tokens of a write from its fields, and quotes no secret value", (
       { kind: "write", label: { key: "create", name: "Secret" } },
       { kind: "write", label: { key: "field", field: "replicas", value: "4" } },
       { kind: "store" },
-      { kind: "copy" },
+      { kind: "replicate" },
       { kind: "watch", label: { key: "name", name: "Deployment" } },
       { kind: "write", label: { key: "field", field: "node", value: "worker-1" } },
     ]),
