@@ -32,7 +32,7 @@ const CAUSES: Readonly<Record<PodProblemCause, readonly [string, string]>> = {
   "no-scheduler": ["bleibt", "bleiben"],
   "not-ready": ["ist nicht bereit", "sind nicht bereit"],
   terminating: ["hängt in Terminating", "hängen in Terminating"],
-  undetected: ["ist ausgefallen, gilt aber als Ready", "sind ausgefallen, gelten aber als Ready"],
+  undetected: ["ist ausgefallen, aber noch Ready", "sind ausgefallen, aber noch Ready"],
   orphan: ["ist gelöscht, läuft aber noch", "sind gelöscht, laufen aber noch"],
 };
 
@@ -99,7 +99,7 @@ export const problems: ProblemMessages = {
   "no-leader": ({ name }) => `${name} hat keinen Leader`,
   "several-leaders": ({ name, count }) => `${count} Instanzen von ${name} arbeiten gleichzeitig`,
   fault: ({ fault, target }) => FAULTS[fault](target),
-  "node-down": ({ host, detected }) => `${host} ist ausgefallen${detected ? "" : ", gilt aber als Ready"}`,
+  "node-down": ({ host, detected }) => `${host} ist ausgefallen${detected ? "" : ", aber noch Ready"}`,
   "node-not-ready": ({ host }) => `${host} ist NotReady`,
   "node-not-registered": ({ host }) => `${host} hat kein Node-Objekt`,
   "node-without-machine": ({ host }) => `der Node ${host} hat keine Maschine`,
