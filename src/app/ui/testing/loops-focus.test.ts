@@ -124,6 +124,6 @@ it("breaks etcd's line to an isolated master", () => {
   const { world, run } = start({ workers: 1 });
   world.do({ type: "cut", a: "master-3", b: "*", direction: "both" });
   const scene = run(1);
-  const rails = [wire("rail", "master-1", "master-2"), wire("rail", "master-2", "master-3")];
+  const rails = ["master-1", "master-3"].map((id) => wire("rail", id, id, { parts: [[id, "master-2"]] }));
   expect(rails.map((one) => isWireBroken(one, scene))).toEqual([false, true]);
 });
