@@ -91,9 +91,9 @@ for (const lang of ["en", "de"])
       await expect(page.locator("[data-caption=you-sent]")).toBeVisible();
       await page.evaluate(() => window.kubarium.pause());
       await settled(page);
-      await expect(
-        page.locator("[data-write-state=pending], [data-etcd-message=write], [data-pending]"),
-      ).toHaveCount(3);
+      await expect(page.locator("[data-write-state=pending], [data-pending]")).toHaveCount(2);
+      // No API server has received the write yet.
+      await expect(page.locator("[data-etcd-message=write]")).toHaveCount(0);
       await expectLegible(page);
       expect(await machines(page)).toEqual(before);
     },
