@@ -76,7 +76,7 @@ describe("parseOptions", () => {
     ["--speed fast", "speed must be a number"],
     ["--port 65536", "port must be an integer"],
     ["--port 80.5", "port must be an integer"],
-    ["--workload db", "workload must be web or none, not db"],
+    ["--workload db", "workload must be web, web-graceful or none, not db"],
     ["--nodes 3", "--nodes"],
     ["--on-premises=yes", "--on-premises"],
     ["serve", "serve"],

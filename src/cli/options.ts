@@ -24,7 +24,7 @@ ${clusterUsage()}
                     commands such as "start master-1/etcd" from standard input
   --speed X         simulated seconds per real second, 0.001 to 1000 (default 1)
   --port N          port on 127.0.0.1; 0 selects a free port (default 8001)
-  --workload NAME   initial workload: web (default) or none
+  --workload NAME   initial workload: web (default), web-graceful (web with a preStop sleep) or none
   --traffic N       user requests per second to that workload, 0 to 1000 (default ${DEFAULT_CONFIG.traffic})
   --hash-at X       print the hash of the run after X simulated seconds, and exit.
                     In the browser, kubarium.history() returns the same hash for the same run

@@ -42,8 +42,8 @@ export interface ClusterConfig {
   readonly cloud: boolean;
   /** Where the control plane runs; `dedicated` if absent. */
   readonly controlPlane?: ControlPlaneMode;
-  /** The workload to deploy once the control plane is up. */
-  readonly workload: "none" | "web";
+  /** The workload to deploy once the control plane is up. `web-graceful` is `web` with a preStop sleep. */
+  readonly workload: "none" | "web" | "web-graceful";
   /** Requests per second that users send, at first to the Service `web`; 0 for none. */
   readonly traffic: number;
   /** Starts with no component running, except the masters' kubelet and containerd. */

@@ -29,7 +29,10 @@ export const fields = (maxWorkers: number, isTwin: boolean): Readonly<Record<str
     takes: "dedicated, managed or shared",
     fits: (value) => value === undefined || CONTROL_PLANE_MODES.some((mode) => mode === value),
   },
-  workload: { takes: "web or none", fits: (value) => value === "web" || value === "none" },
+  workload: {
+    takes: "web, web-graceful or none",
+    fits: (value) => value === "web" || value === "web-graceful" || value === "none",
+  },
   traffic: integer(0, MAX_TRAFFIC),
   empty: {
     takes: isTwin ? "false in a twin" : "true or false",

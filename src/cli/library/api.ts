@@ -36,7 +36,8 @@ export interface ClusterOptions {
   readonly seed?: number;
   readonly cloud?: boolean;
   readonly controlPlane?: ControlPlaneMode;
-  readonly workload?: "web" | "none";
+  /** `web-graceful` is `web` with a preStop sleep of 5 s. The page starts with it. */
+  readonly workload?: "web" | "web-graceful" | "none";
   /** Requests per second to the Service `web`. */
   readonly traffic?: number;
   /** Starts with no component running; see the command `start-component`. */

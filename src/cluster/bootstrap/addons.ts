@@ -132,8 +132,12 @@ function dnsDeployment(): HttpRequestSpec {
   });
 }
 
-/** The initial workload: three replicas of a web server behind a Service. */
-function web(): HttpRequestSpec[] {
+/**
+ * The initial workload: three replicas of a web server behind a Service. With the preStop sleep, a deleted pod keeps
+ * serving until every kube-proxy has stopped sending requests to it.
+ */
+function web(workload: ClusterConfig["workload"]): HttpRequestSpec[] {
+  if (workload === "none") return [];
   const labels = { app: "web" };
   return [
     post("/apis/apps/v1/namespaces/default/deployments", {
@@ -153,6 +157,7 @@ function web(): HttpRequestSpec[] {
                 ports: [{ containerPort: 8080 }],
                 resources: { requests: { cpu: "100m", memory: "128Mi" }, limits: { memory: "256Mi" } },
                 readinessProbe: { httpGet: { path: "/", port: 8080 }, periodSeconds: 5 },
+                ...(workload === "web-graceful" && { lifecycle: { preStop: { sleep: { seconds: 5 } } } }),
               },
             ],
           },
@@ -214,5 +219,5 @@ export function markControlPlane(name: string, isShared = false): HttpRequestSpe
 
 /** The requests to send, in order, once all nodes are ready. */
 export function workloadRequests({ workload, cloud }: ClusterConfig): readonly HttpRequestSpec[] {
-  return [...dns(), ...storageClassRequests(cloud), ...(workload === "web" ? web() : []), ...metricsServer()];
+  return [...dns(), ...storageClassRequests(cloud), ...web(workload), ...metricsServer()];
 }

@@ -222,6 +222,16 @@ const IMAGES: Readonly<Record<string, Image>> = {
   [`${TEACHING}job`]: lesson({ ends: { after: 10 * SECOND, code: 0 } }),
 };
 
+/** A release that crashes before it listens. It runs long enough for the kubelet to report it as running. */
+const BROKEN_WEB: Image = lesson({
+  ends: { after: 2 * SECOND, code: 1 },
+  logFormat: {
+    ...PLAIN,
+    start: () => ["loading templates"],
+    end: () => "fatal: open templates/index.html: no such file or directory",
+  },
+});
+
 const VERSION = /^(?:latest|stable|alpine|v?\d+(?:[.-][0-9A-Za-z]+)*)$/;
 
 /** The reason for a failed lookup: unknown host, no registry on localhost, unknown repository or unknown tag. */
@@ -272,6 +282,7 @@ const UNRELEASED = /^registry\.k8s\.io\/kube-[\w-]+:v[\d.]+-(?!alpha|beta|rc)/;
 
 export function lookUpInRegistry(reference: ImageReference): Image | Absent {
   const { repository, tag } = reference;
+  if (repository === `${TEACHING}web` && tag === "broken") return BROKEN_WEB;
   const image = own(IMAGES, repository);
   if (image?.onlyTags?.includes(tag) === false) return "no tag";
   if (image !== undefined) return VERSION.test(tag) && !UNRELEASED.test(reference.full) ? image : "no tag";

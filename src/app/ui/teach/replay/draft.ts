@@ -44,7 +44,7 @@ export const blocksOfScript = (script: SlideScript): readonly (readonly Move[])[
 
 function webRows(script: SlideScript): readonly string[] {
   const { workload, empty } = script.cluster;
-  if (workload !== "web" || empty) return [];
+  if (workload === "none" || empty) return [];
   const setup = (script.earlier[0] ?? script).setup.map(actionText).filter((text) => NAMES_WEB.test(text));
   return WEB_MOVES.filter(({ setBy }) => !setup.some((text) => setBy.test(text))).map(({ text }) => text);
 }
