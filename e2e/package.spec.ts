@@ -102,7 +102,9 @@ test("opens the page, which matches the headless cluster's run and serves kubect
 
     await open(page, served);
     const { time, hash } = await page.evaluate(() => kubarium.history());
-    expect(run("cluster", "--hash-at", String(time / 1e6)).stdout).toBe(`${hash}\n`);
+    expect(run("cluster", "--workload", "web-graceful", "--hash-at", String(time / 1e6)).stdout).toBe(
+      `${hash}\n`,
+    );
 
     await runJob(served, page);
     expect(served.kubectl("get", "nodes", "-o", "name").trim().split("\n")).toHaveLength(6);

@@ -5,13 +5,14 @@ import { sharedCluster } from "../../../testing/harness/cluster-harness";
 import { PageTerminal } from "../../../testing/harness/page-terminal";
 import { valuesIn } from "../../../kubernetes/api/text/manifest";
 import { workloadRequests } from "../../../cluster/bootstrap/addons";
-import { DEFAULT_CLUSTER } from "../../../cluster/default-cluster";
+import type { ClusterConfig } from "../../../cluster/commands";
+import { PAGE_CLUSTER } from "../../../cluster/default-cluster";
 import type { ManifestFile } from "../../../shared/contracts/manifests";
 import { compareFileNames } from "../../../shared/text/compare-file-names";
-import { FIRST_FOLDER } from "../core/files/first-folder";
+import { FIRST_FOLDER, FIRST_FOLDER_STARTERS } from "../core/files/first-folder";
 import { folderNameFault } from "../core/files/names";
 
-const world = sharedCluster({ masters: 1, workers: 2 });
+const world = sharedCluster({ masters: 1, workers: 2, workload: PAGE_CLUSTER.workload });
 
 function run(line: string): string {
   const typed = new PageTerminal(world().cluster, "test").type(line);
@@ -26,10 +27,10 @@ function write(folder: string, files: readonly ManifestFile[]): void {
 }
 
 it("holds exactly the objects of the default workload", () => {
-  const bodiesOf = (workload: "web" | "none"): string[] =>
-    workloadRequests({ ...DEFAULT_CLUSTER, workload }).map(({ body }) => JSON.stringify(body));
+  const bodiesOf = (workload: ClusterConfig["workload"]): string[] =>
+    workloadRequests({ ...PAGE_CLUSTER, workload }).map(({ body }) => JSON.stringify(body));
   const addons = bodiesOf("none");
-  const created = bodiesOf("web")
+  const created = bodiesOf(PAGE_CLUSTER.workload)
     .filter((body) => !addons.includes(body))
     .map((body): unknown => JSON.parse(body.replace('"namespace":"default",', "")));
   const written = FIRST_FOLDER.files.flatMap(({ text }) => valuesIn(text));
@@ -40,6 +41,14 @@ it("lets no folder take the name of an entry in the workstation's home", () => {
   const names = run("ls -A1 ~").trim().split("\n");
   expect(names).toContain(".kube");
   expect(names.filter((name) => name !== "web" && folderNameFault(name) === undefined)).toEqual([]);
+});
+
+it("keeps the running preStop hook when applying a stored folder that has none", () => {
+  const stored = FIRST_FOLDER_STARTERS.filter(({ text }) => !text.includes("preStop"));
+  expect(stored).toHaveLength(1);
+  write("web", stored);
+  run("kubectl apply -f ~/web");
+  expect(run("kubectl get deployment web -o jsonpath={..preStop.sleep.seconds}")).toBe("5");
 });
 
 it("starts no rollout when it is applied, and only scales after the first edit", () => {

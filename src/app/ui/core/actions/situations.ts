@@ -1,7 +1,7 @@
 /** Preset failures in a fresh cluster, for a class to watch, explain and fix. */
 import type { Command, HttpRequestSpec, Scene } from "../../../worker/protocol/protocol";
 import { menuMessages } from "../../../i18n/menus";
-import { currentScene, useCluster } from "../scene/cluster-store";
+import { currentScene, DEFAULT_CONFIG, useCluster } from "../scene/cluster-store";
 import { startSession } from "../session/stage";
 import { run } from "../session/session-transport";
 import { requestOrToast, attempt, setImage } from "./requests";
@@ -64,7 +64,7 @@ async function begin(id: SituationId): Promise<void> {
     ...config
   } = useCluster.getState().config;
   // Three masters tolerate one failure but not two. With three workers, pods can be rescheduled.
-  await startSession({ ...config, masters: 3, workers: 3, workload: "web" });
+  await startSession({ ...config, masters: 3, workers: 3, workload: DEFAULT_CONFIG.workload });
   const scene = currentScene();
   if (scene) await SITUATIONS[id](scene);
 }

@@ -1,5 +1,11 @@
-/** The manifests of the default cluster's workload. A test compares them with those that the cluster creates. */
+/** The manifests of the page's first workload. A test compares them with those that the cluster creates. */
 import type { ManifestFile } from "../../../../shared/contracts/manifests";
+
+const PRE_STOP = `
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 5`;
 
 const WEB = `apiVersion: apps/v1
 kind: Deployment
@@ -32,7 +38,7 @@ spec:
             httpGet:
               path: /
               port: 8080
-            periodSeconds: 5
+            periodSeconds: 5${PRE_STOP}
 ---
 apiVersion: v1
 kind: Service
@@ -53,3 +59,9 @@ export const FIRST_FOLDER: { readonly name: string; readonly files: readonly Man
   name: "web",
   files: [{ name: "web.yaml", text: WEB }],
 };
+
+/** The files that nobody has edited. A stored first folder may lack the preStop hook. */
+export const FIRST_FOLDER_STARTERS: readonly ManifestFile[] = FIRST_FOLDER.files.flatMap((file) => [
+  file,
+  { ...file, text: file.text.replace(PRE_STOP, "") },
+]);

@@ -4,7 +4,7 @@
  */
 import type { AddressParams } from "../../../../shared/contracts/address-params";
 import { MAX_WORKERS } from "../../../../shared/contracts/machine-spec";
-import { DEFAULT_CLUSTER, EMPTY_CLUSTER } from "../../../../cluster/default-cluster";
+import { EMPTY_CLUSTER, PAGE_CLUSTER } from "../../../../cluster/default-cluster";
 import type { ClusterConfig } from "../../../worker/protocol/protocol";
 import {
   CONTROL_PLANE_MODES,
@@ -12,7 +12,7 @@ import {
   type ControlPlaneConflict,
 } from "../../../../shared/contracts/control-plane";
 
-export const EMPTY_CONFIG: ClusterConfig = EMPTY_CLUSTER;
+export const EMPTY_CONFIG: ClusterConfig = { ...EMPTY_CLUSTER, workload: PAGE_CLUSTER.workload };
 export const MASTER_COUNTS: readonly number[] = [1, 3, 5, 7];
 export const MAX_SEED = 2 ** 32 - 1;
 
@@ -23,7 +23,7 @@ export function buildConfigOf(search: string): ClusterConfig | undefined {
   const params: AddressParams = new URLSearchParams(search);
   const controlPlane = CONTROL_PLANE_MODES.find((mode) => mode === params.get("controlPlane"));
   if (!params.has("build") && controlPlane === undefined) return undefined;
-  const defaults = params.has("build") ? EMPTY_CONFIG : DEFAULT_CLUSTER;
+  const defaults = params.has("build") ? EMPTY_CONFIG : PAGE_CLUSTER;
   const read = (name: "masters" | "workers" | "seed", isValid: (value: number) => boolean): number => {
     const value = params.get(name) ?? "";
     return /^\d+$/.test(value) && isValid(Number(value)) ? Number(value) : defaults[name];
@@ -57,7 +57,7 @@ export function withBuildParams(search: string, config: ClusterConfig | undefine
     .split("&")
     .filter((pair) => !names.has(pair.split("=")[0]));
   if (!config || !hasAddress(config)) return others.join("&");
-  const defaults: ClusterConfig = config.empty ? EMPTY_CONFIG : DEFAULT_CLUSTER;
+  const defaults: ClusterConfig = config.empty ? EMPTY_CONFIG : PAGE_CLUSTER;
   const changed = OPTIONS.filter((name) => config[name] !== defaults[name]);
   return [
     ...(config.empty ? ["build"] : []),

@@ -2,7 +2,7 @@
 import { createContext, useContext } from "react";
 import { createStore, useStore } from "zustand";
 import type { StoreApi } from "zustand";
-import { DEFAULT_CLUSTER } from "../../../../cluster/default-cluster";
+import { DEFAULT_CLUSTER, PAGE_CLUSTER } from "../../../../cluster/default-cluster";
 import type { Fatal, LookaheadUpdate, Snapshot } from "../../../worker/client/client";
 import type {
   BranchesView,
@@ -91,7 +91,9 @@ const STOPPED: ClockView = {
 const NO_LOOKAHEAD = { beats: [], until: 0 };
 const NO_BRANCHES: BranchesView = { current: 0, branches: [], done: 0, last: null };
 
-export const DEFAULT_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
+export const DEFAULT_CONFIG: ClusterConfig = PAGE_CLUSTER;
+/** The default of lessons and figures, whose web has no preStop hook. */
+export const AUTHORED_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
 /** As in the first lecture's front matter. The page boots it while that text is still loading. */
 export const LECTURE_CONFIG: ClusterConfig = { ...DEFAULT_CLUSTER, masters: 1, workers: 2, traffic: 0 };
 
@@ -169,6 +171,9 @@ export const isSameCluster = (a: ClusterConfig, b: ClusterConfig): boolean =>
   (Object.keys({ ...a, ...b }) as (keyof ClusterConfig)[]).every(
     (key) => a[key] === b[key] || JSON.stringify(a[key]) === JSON.stringify(b[key]),
   );
+
+export const isDefaultCluster = (config: ClusterConfig): boolean =>
+  isSameCluster(config, DEFAULT_CONFIG) || isSameCluster(config, AUTHORED_CONFIG);
 
 const { setState: set, getState: get } = mainStore;
 

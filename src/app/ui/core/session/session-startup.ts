@@ -10,6 +10,7 @@ import { joinBridge } from "./bridge";
 import {
   bridgeChanged,
   DEFAULT_CONFIG,
+  isDefaultCluster,
   lookaheadChanged,
   openingBegan,
   precomputedSceneShown,
@@ -102,7 +103,7 @@ export async function startDefaultSession(
   config: ClusterConfig = DEFAULT_CONFIG,
 ): Promise<void> {
   const booted = startCluster({ type: "new", config });
-  if (config === DEFAULT_CONFIG) setUpcomingCluster(null);
+  if (isDefaultCluster(config)) setUpcomingCluster(null);
   if (opening) {
     precomputedScene = fingerprintOf(opening);
     precomputedSceneShown(true);

@@ -6,7 +6,7 @@ import type { ClusterConfig, LeaderState } from "../../../worker/protocol/protoc
 import { EMPTY_CONFIG } from "../navigation/build-address";
 import { closeLayer, getLayer, openLayer } from "../navigation/navigation";
 import { play } from "../playback/controls";
-import { DEFAULT_CONFIG, isSameCluster, useCluster } from "../scene/cluster-store";
+import { isDefaultCluster, useCluster } from "../scene/cluster-store";
 import { createTaskQueue } from "../scheduling/task-queue";
 import { ACTIVITY_RULES, isDetour, OWN, type Activity, type ActivityKind } from "./activities";
 import type { ClusterSource, SavedSource } from "./cluster-source";
@@ -84,7 +84,7 @@ async function switchTo(source: ClusterSource, signal: AbortSignal, commit: () =
 function hasUsersWork(): boolean {
   const state = useCluster.getState();
   const hasActions = state.clock.marks.length > 0 || state.branches.branches.length > 1;
-  return !isWorkerLost(state) && (hasActions || !isSameCluster(currentConfig(), DEFAULT_CONFIG));
+  return !isWorkerLost(state) && (hasActions || !isDefaultCluster(currentConfig()));
 }
 
 /** A saved session has its own origin. A consent lasts for all clusters of its activity. */

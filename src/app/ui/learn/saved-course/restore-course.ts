@@ -4,7 +4,7 @@ import { isLabFile } from "../../../lessons/format/read-lab";
 import { mergeLesson } from "../../../lessons/results/merge-work";
 import type { ResultLesson } from "../../../lessons/results/result-file";
 import type { SavedController, SavedCourse, SavedFolder } from "../../../lessons/results/saved-course";
-import { FIRST_FOLDER } from "../../core/files/first-folder";
+import { FIRST_FOLDER, FIRST_FOLDER_STARTERS } from "../../core/files/first-folder";
 import { loadFolders, useFolders } from "../../core/files/folder-store";
 import { safeFileName } from "../../core/files/names";
 import { loadCatalog, ownCatalogs, readOwnCatalog } from "../../core/incidents/catalog-source";
@@ -38,7 +38,7 @@ export interface RestoredCourse {
 /** Never throws, so that one folder does not affect the others. */
 export function restoreOwnFolder(folder: SavedFolder, conflicts: Conflicts): FolderReport {
   try {
-    const starters = folder.name === FIRST_FOLDER.name ? FIRST_FOLDER.files : [];
+    const starters = folder.name === FIRST_FOLDER.name ? FIRST_FOLDER_STARTERS : [];
     return { folder, outcome: restoreFolder(folder, starters, conflicts) };
   } catch (error) {
     return { folder, outcome: error instanceof Error ? error : new Error(String(error)) };

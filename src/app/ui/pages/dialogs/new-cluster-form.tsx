@@ -169,6 +169,8 @@ function NewClusterForm(): ReactNode {
     const { machines: _, twin: _twin, empty: _empty, controlPlane: _controlPlane, ...others } = config;
     const base = {
       ...others,
+      // The displayed cluster may be a lesson's or a stored one, whose web has no preStop hook.
+      ...(others.workload === "web" && { workload: DEFAULT_CONFIG.workload }),
       masters: Number(masters),
       workers: Number(workers),
       seed: Number(seed),

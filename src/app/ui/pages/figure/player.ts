@@ -7,7 +7,7 @@ import { failureText } from "../../core/actions/requests";
 import { isAction, passTime, SECOND } from "../../core/moves/moves";
 import { readLink } from "../../core/persistence/link";
 import { EMPTY_CONFIG } from "../../core/navigation/build-address";
-import { currentLists, DEFAULT_CONFIG, useCluster } from "../../core/scene/cluster-store";
+import { AUTHORED_CONFIG, currentLists, useCluster } from "../../core/scene/cluster-store";
 import { showInstant } from "../../core/scene/displayed-scene";
 import { lookInside } from "../../core/navigation/inside";
 import { getLayer, updateDiagram } from "../../core/navigation/navigation";
@@ -82,9 +82,9 @@ async function startCluster(figure: Figure): Promise<void> {
     return openLinkedSession(figure, figure.session).catch((error: unknown) =>
       stopFor("#s", failureText(error) ?? ""),
     );
-  const { masters = DEFAULT_CONFIG.masters, workers = DEFAULT_CONFIG.workers } = figure;
-  const { seed = DEFAULT_CONFIG.seed, cloud = DEFAULT_CONFIG.cloud, controlPlane } = figure;
-  const config = { ...DEFAULT_CONFIG, masters, workers, seed, cloud, ...(controlPlane && { controlPlane }) };
+  const { masters = AUTHORED_CONFIG.masters, workers = AUTHORED_CONFIG.workers } = figure;
+  const { seed = AUTHORED_CONFIG.seed, cloud = AUTHORED_CONFIG.cloud, controlPlane } = figure;
+  const config = { ...AUTHORED_CONFIG, masters, workers, seed, cloud, ...(controlPlane && { controlPlane }) };
   await boot(config);
 }
 

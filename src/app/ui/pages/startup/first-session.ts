@@ -2,6 +2,7 @@
 import type { Snapshot } from "../../../worker/client/client";
 import { currentAddress, hasSession, setAddress } from "../../core/navigation/address";
 import { getLayer, isLayerOpen } from "../../core/navigation/navigation";
+import { lessonFromUrl } from "../../core/navigation/lesson-request";
 import { hasTwin } from "../../core/session/bridge";
 import {
   buildConfigOf,
@@ -10,7 +11,12 @@ import {
   withBuildParams,
 } from "../../core/navigation/build-address";
 import { followsClass } from "../../core/session/classes";
-import { LECTURE_CONFIG, useCluster, type ClusterState } from "../../core/scene/cluster-store";
+import {
+  AUTHORED_CONFIG,
+  LECTURE_CONFIG,
+  useCluster,
+  type ClusterState,
+} from "../../core/scene/cluster-store";
 import { builtRecordings } from "../../core/session/recordings/built";
 import { startDefaultSession } from "../../core/session/stage";
 import { coverStageDuring } from "../../core/session/startup-progress";
@@ -93,7 +99,9 @@ export function startFirstSession(languageLoaded: Promise<unknown>): void {
   if (problem)
     void stageReady.then(() => toast("bad", text.scenario.badAddress, text.scenario.conflicts[problem]));
   const config = isDefault && !problem ? buildConfigOf(pageLocation().search) : undefined;
+  // Many lessons can take over this cluster, instead of booting a second one.
+  const first = !isLinked && lessonFromUrl() ? AUTHORED_CONFIG : config;
   // A startup failure reaches the store as `fatal`, which the page displays.
-  startDefaultSession(isDefault && !config ? embeddedSnapshot() : undefined, config).catch(() => undefined);
+  startDefaultSession(isDefault && !config ? embeddedSnapshot() : undefined, first).catch(() => undefined);
   if (isLinked) coverStageDuring(openLinkedSession()).catch(() => undefined);
 }

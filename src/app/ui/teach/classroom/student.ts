@@ -7,7 +7,7 @@ import type { ClassLogs } from "../../../class/log";
 import type { ClassOffer } from "../../../../shared/contracts/class-offer";
 import { openLogs } from "../../../class/open-logs";
 import type { ClusterConfig } from "../../../worker/protocol/protocol";
-import { useCluster } from "../../core/scene/cluster-store";
+import { isDefaultCluster, useCluster } from "../../core/scene/cluster-store";
 import { select, updateDiagram, useNavigation } from "../../core/navigation/navigation";
 import { dismiss, toast } from "../../core/settings/ui-store";
 import { closeFollowedSlide, followEntry, isClusterEntry, stopFollowing, useLockstep } from "./lockstep";
@@ -171,7 +171,11 @@ function noticeOtherBuild(): void {
 /** Starts a fresh cluster, for a build that cannot replay the class's. */
 export function beginAlone(): void {
   markAlone();
-  void startSession(useCluster.getState().config).catch(() => undefined);
+  const { config } = useStudent.getState();
+  // A lesson's default cluster has another web than the page's, and the goals on the board depend on it.
+  void startSession(config && isDefaultCluster(config) ? config : useCluster.getState().config).catch(
+    () => undefined,
+  );
 }
 
 /** The oldest first. */
