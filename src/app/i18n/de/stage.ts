@@ -94,6 +94,8 @@ export const stage: Pick<Translations["text"], "volume" | "stage" | "placement" 
     servedBy: (version, count) => `Von ${version}: ${count}.`,
     noTraffic: "still",
     rate: (perSecond) => `${perSecond} Anfr./s`,
+    moreLoad: "Mehr Anfragen pro Sekunde",
+    lessLoad: "Weniger Anfragen pro Sekunde",
     briefRate: (perSecond) => `${perSecond}/s`,
     waiting: "noch ohne Node",
     withoutMachine: "ohne Maschine",

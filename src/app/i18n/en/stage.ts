@@ -94,6 +94,8 @@ export const stage = {
     servedBy: (version: string, count: number) => `${count} came from ${version}.`,
     noTraffic: "idle",
     rate: (perSecond: number) => `${perSecond} req/s`,
+    moreLoad: "More requests per second",
+    lessLoad: "Fewer requests per second",
     briefRate: (perSecond: number) => `${perSecond}/s`,
     waiting: "no node yet",
     withoutMachine: "no machine",

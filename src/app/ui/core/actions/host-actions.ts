@@ -10,6 +10,7 @@ import { getLayer, inspect, openLayer } from "../navigation/navigation";
 import type { LayerOf } from "../navigation/layers";
 import { addWorker, workerLimitReason } from "./adding-workers";
 import { drain, isDrained, stopDraining, useDrains } from "./draining";
+import { LOAD_STEPS, setLoad } from "./load";
 import { requestOrToast, attempt, cordonRequest } from "./requests";
 import { proxyNodeOf } from "./start-stop";
 import type { Action, ActionContext } from "./types";
@@ -254,13 +255,17 @@ const cloudAction: Action = {
     commandOn(text.menu.cloudOut, { type: "cloud-outage", on: scene?.cloud.up ?? false }),
 };
 
-const trafficActions: readonly Action[] = [0, 10, 100].map((rate) => ({
+/** The selection's card has room for these. */
+const MAIN_RATES: ReadonlySet<number> = new Set([0, 10, 100]);
+
+const trafficActions: readonly Action[] = LOAD_STEPS.map((rate) => ({
   id: `traffic-${rate}`,
   group: "selected",
   main: () => text.selection.rate(rate),
+  isMain: () => MAIN_RATES.has(rate),
   label: () => text.menu.traffic(rate),
   shown: (context) => hostOf(context)?.kind === "users",
-  perform: () => commandOn(text.menu.traffic(rate), { type: "set-traffic", requestsPerSecond: rate }),
+  perform: () => setLoad(rate),
 }));
 
 const healLinkAction: Action = {

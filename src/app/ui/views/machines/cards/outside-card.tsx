@@ -13,6 +13,7 @@ import { ResponseMarks } from "../../shared/kit/responses";
 import { useHost, useSelected, useTruth } from "../../shared/use-scene";
 import { isManaged, isShared } from "../../../core/settings/map-details";
 import { isEndpointOff } from "./hosted-parts";
+import { LoadControl } from "./load-control";
 
 function WorkstationSummary(): ReactNode {
   return (
@@ -67,11 +68,11 @@ export function UsersSummary({ isOnMap = false }: { readonly isOnMap?: boolean |
     : text.stage.served(Math.floor((100 * (results.length - failed)) / results.length));
   // Requests to a machine that has just lost power have not timed out yet.
   const result = arePodsOff && failed === 0 ? text.pod.unresponsive : count;
-  // While all is well, the rate takes the place of the count.
   const isQuiet = isOnMap && isKnown && !isFailing;
   return (
     <>
-      {text.stage.users}
+      {/* On the map, the count takes the place of the name. */}
+      {isOnMap && isFailing ? <span className="sr-only">{text.stage.users}</span> : text.stage.users}
       {isOnMap && isKnown && (
         <ResponseMarks responses={results.map((isOk) => ({ isOk }))} columns={RESPONSE_COLUMNS} size={0.53} />
       )}
@@ -84,9 +85,7 @@ export function UsersSummary({ isOnMap = false }: { readonly isOnMap?: boolean |
       >
         {isKnown ? result : idle}
       </b>
-      {isQuiet ? (
-        <span className="users-rate">{text.stage.briefRate(traffic?.requestsPerSecond ?? 0)}</span>
-      ) : (
+      {!isOnMap && (
         <small className="truncate" title={traffic?.site}>
           {traffic?.site || text.stage.rate(traffic?.requestsPerSecond ?? 0)}
         </small>
@@ -110,15 +109,18 @@ export const OutsideCard = memo(function OutsideCard({ id, isOnMap }: OutsideCar
   const selected = useSelected("host", id);
   const Summary = SUMMARIES[id] ?? WorkstationSummary;
   return (
-    <button
-      type="button"
-      className={clsx("outside", selected && "selected")}
-      data-host={id}
-      data-entity={entityMark("host", id)}
-    >
-      <ComponentIcon name={id === "workstation" ? "kubectl" : id} />
-      <Summary isOnMap={isOnMap} />
-    </button>
+    <>
+      <button
+        type="button"
+        className={clsx("outside", selected && "selected")}
+        data-host={id}
+        data-entity={entityMark("host", id)}
+      >
+        <ComponentIcon name={id === "workstation" ? "kubectl" : id} />
+        <Summary isOnMap={isOnMap} />
+      </button>
+      {isOnMap && id === "users" && <LoadControl />}
+    </>
   );
 });
 

@@ -23,13 +23,13 @@ interface OutsidePlaces {
 }
 
 /**
- * In a band narrower than `FULL_BAND_WIDTH`, you have only your first word, and the users only their rate or failures.
+ * In a band narrower than `FULL_BAND_WIDTH`, you have only your first word, and the users no marks of responses.
  * `link` is the line from them to their Service, and `status` the least that the Services leave for the status.
  */
 const WIDTH = {
-  short: { workstation: 76, cloud: 96, balancer: 172, users: 180, link: 32, status: 150 },
-  full: { workstation: 140, cloud: 120, balancer: 172, users: 364, link: 44, status: 170 },
-  large: { workstation: 164, cloud: 120, balancer: 204, users: 430, link: 72, status: 170 },
+  short: { workstation: 76, cloud: 96, balancer: 172, users: 200, link: 12, status: 150 },
+  full: { workstation: 140, cloud: 120, balancer: 172, users: 392, link: 16, status: 170 },
+  large: { workstation: 164, cloud: 120, balancer: 204, users: 468, link: 34, status: 170 },
 };
 export const LARGE_BAND_WIDTH = 1130;
 const FULL_BAND_WIDTH = 820;

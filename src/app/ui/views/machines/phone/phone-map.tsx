@@ -11,6 +11,7 @@ import { isManaged, isShared, podHosts, useHidesMasters } from "../../../core/se
 import { Card, Value } from "../../shared/kit/card";
 import { useSceneBefore } from "../../shared/kit/changes";
 import { useSelected } from "../../shared/use-scene";
+import { LoadControl } from "../cards/load-control";
 import { UsersSummary } from "../cards/outside-card";
 import { ProviderNote, ProviderToggle } from "../cards/provider-card";
 import { Quorum } from "../etcd/quorum";
@@ -143,7 +144,15 @@ export function PhoneMap({ mode, outside, note }: PhoneMapProps): ReactNode {
         {/* Pods without a node lie below the nodes, so that no node moves. */}
         <div className="beyond">
           {mode !== "framed" && <WaitingPods mode={mode} />}
-          {hostsOf("workstation", "users")}
+          {hostsOf("workstation")}
+          {mode === "app" && outside?.includes("users") ? (
+            <div className="flex basis-full! gap-1 *:first:grow">
+              {hostsOf("users")}
+              <LoadControl />
+            </div>
+          ) : (
+            hostsOf("users")
+          )}
           <PhoneServices />
           {hostsOf("cloud", "load-balancer")}
           {mode === "framed" && <WaitingPods mode={mode} />}
