@@ -55,6 +55,7 @@ const PREFIXES = {
   replicationControllers: "/registry/controllers/",
   statefulSets: "/registry/statefulsets/",
   daemonSets: "/registry/daemonsets/",
+  controllerRevisions: "/registry/controllerrevisions/",
   jobs: "/registry/jobs/",
   cronJobs: "/registry/cronjobs/",
   services: "/registry/services/specs/",
@@ -177,6 +178,7 @@ export class Recorded {
   readonly events = new RecordedTable<Event>(PREFIXES.events);
   readonly statefulSets = new RecordedTable<StatefulSet>(PREFIXES.statefulSets);
   readonly daemonSets = new RecordedTable<DaemonSet>(PREFIXES.daemonSets);
+  readonly controllerRevisions = new RecordedTable<ApiObject>(PREFIXES.controllerRevisions);
   readonly jobs = new RecordedTable<Job>(PREFIXES.jobs);
   readonly cronJobs = new RecordedTable<CronJob>(PREFIXES.cronJobs);
   readonly ingresses = new RecordedTable<Ingress>(PREFIXES.ingresses);

@@ -245,7 +245,7 @@ export class SceneBuilder {
     const hosts = this.#hosts.build();
     const links = linkViews(kernel.network);
     addFaults(hosts, kernel.faults.active, links);
-    const workloads = workloadViews(recorded, pods, machines.users.service, kernel.now);
+    const workloads = workloadViews(recorded, pods, machines.users.service, kernel.now, this.#pods.versions);
     addEtcdData(hosts, this.#cluster, workloads);
     addSilentNodes(hosts, this.#cluster, this.#health, links);
     const own = [...recorded.services.values()].map((s) => serviceView(s, this.#cluster));

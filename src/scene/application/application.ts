@@ -8,6 +8,7 @@ import { templateOwnerOf } from "../../cluster/diagnosis/workload";
 import { HISTORY_SECONDS, WINDOW_SECONDS } from "../../cluster/traffic/call-counter";
 import { canFollowFrom, type LoggedCall } from "../../cluster/traffic/call-log";
 import { SECOND } from "../../machine/kernel/time";
+import type { Versions } from "../versions/versions";
 import { storedAt } from "../objects/stored";
 import { aliasChain } from "./aliases";
 import { appliedPolicies } from "./applied-policies";
@@ -19,9 +20,8 @@ import {
   responseOf,
   sampleOf,
   servingPod,
-  versionsOf,
+  versionsIn,
   withResponseCounts,
-  type Versions,
 } from "./responses";
 import { scalingOf } from "./scaling";
 import type { ApplicationNode, ApplicationQuery, ApplicationView, CallEdge } from "./types";
@@ -125,10 +125,10 @@ function displayedNodes(
 function withDetails(node: ApplicationNode, shared: Versions, inventory: Inventory): ApplicationNode {
   if (node.role !== "workload") return node;
   const pods = inventory.pods.get(node.id) ?? [];
-  const isShared = pods.some(({ metadata }) => shared.byPod.has(metadata.uid));
-  const { byPod } = isShared ? shared : versionsOf([node.id], [], inventory);
+  const isShared = pods.some(({ metadata }) => shared.byUid.has(metadata.uid));
+  const { byUid } = isShared ? shared : versionsIn(inventory, [node.id]);
   const versions = pods.flatMap(({ metadata: { uid } }) => {
-    const version = byPod.get(uid);
+    const version = byUid.get(uid);
     return version ? [[uid, version] as const] : [];
   });
   const uses = usedObjectsOf(inventory.stored, node.namespace, inventory.objectOf(node), pods);
@@ -183,7 +183,7 @@ export function applicationOf(cluster: Cluster, query: ApplicationQuery): Applic
       .map((pod) => templateOwnerOf(inventory.owners, pod).id)
       .filter((id) => inventory.nodes.has(id)),
   ];
-  const versions = versionsOf([...new Set(workloads)].sort(compareText), servers, inventory);
+  const versions = versionsIn(inventory, [...new Set(workloads)].sort(compareText), servers);
   const drawnEnds = (call: LoggedCall): EdgeEnds | undefined =>
     [endsOf(call)].find((ends) => edges.some(({ from, to }) => from === ends.from && to === ends.to));
   const namespaces = [...stored].flatMap(([subject, { metadata }]) =>

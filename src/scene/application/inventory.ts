@@ -3,7 +3,7 @@ import { at, textIn } from "../../shared/data/record";
 import { compareText } from "../../shared/text/compare";
 import { serviceOfSlice } from "../../kubernetes/api/kinds/endpoint-slice";
 import { controllerOf } from "../../kubernetes/api/objects/meta";
-import type { ApiObject, NetworkPolicy, Pod, ReplicaSet, Service } from "../../kubernetes/api/types";
+import type { ApiObject, NetworkPolicy, Pod, Service } from "../../kubernetes/api/types";
 import { objectIdOf, templateOwnerOf, type Owners } from "../../cluster/diagnosis/workload";
 import type { CallEnds } from "../../cluster/traffic/call-counter";
 import { templateOf } from "../loops/workload";
@@ -56,8 +56,8 @@ export class Inventory {
   readonly nodes = new Map<string, ApplicationNode>([["users", nodeOfId("users")]]);
   /** The pods of each workload, by workload ID. */
   readonly pods: ReadonlyMap<string, readonly Pod[]>;
-  /** By the UID of their owner. */
-  readonly replicaSets: ReadonlyMap<string, readonly ReplicaSet[]>;
+  /** ReplicaSets and ControllerRevisions, by the UID of their owner. */
+  readonly revisions: ReadonlyMap<string, readonly ApiObject[]>;
   readonly policies: readonly NetworkPolicy[];
   readonly owners: Owners;
   /** The Services and workloads of controllers that are drawn as their routes. */
@@ -80,8 +80,8 @@ export class Inventory {
       objects.filter((object) => isKind(object, "Pod")),
       (pod) => templateOwnerOf(this.owners, pod).id,
     );
-    this.replicaSets = Map.groupBy(
-      objects.filter((object) => isKind(object, "ReplicaSet")),
+    this.revisions = Map.groupBy(
+      objects.filter((object) => ["ReplicaSet", "ControllerRevision"].includes(builtInKind(object))),
       (set) => controllerOf(set)?.uid ?? "",
     );
     for (const object of objects)

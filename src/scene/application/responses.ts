@@ -1,14 +1,12 @@
 /** Reads single requests from the log of calls, with the pods that served them and their versions. */
 import { SHOWN_RESPONSES } from "../../shared/contracts/traffic";
-import { compareText } from "../../shared/text/compare";
-import type { ApiObject, Pod } from "../../kubernetes/api/types";
+import type { Pod } from "../../kubernetes/api/types";
 import { templateOwnerOf } from "../../cluster/diagnosis/workload";
 import { SAMPLE_INTERVAL, type LoggedCall } from "../../cluster/traffic/call-log";
 import { SECOND } from "../../machine/kernel/time";
-import { imageVersionsOf } from "../loops/image-versions";
-import { isKind } from "../objects/stored";
+import { versionsOf, type Versions } from "../versions/versions";
 import { nodeOfId, type Inventory, type EdgeEnds } from "./inventory";
-import type { CallEdge, SampledRequest, UserResponse, Version } from "./types";
+import type { CallEdge, SampledRequest, UserResponse } from "./types";
 
 /** The number of calls that had ended at a time. */
 function countUntil(calls: readonly LoggedCall[], time: number): number {
@@ -31,49 +29,31 @@ export function servingPod({ pod, next }: LoggedCall, inventory: Inventory): Pod
   return pod && inventory.folded.has(templateOwnerOf(inventory.owners, pod).id) ? next?.pod : pod;
 }
 
-/** Orders 1.9 before 1.10. */
-const padded = (label: string): string => label.replaceAll(/\d+/g, (digits) => digits.padStart(12, "0"));
-
-export interface Versions {
-  /** Empty if there is only one. */
-  readonly all: readonly Version[];
-  readonly byPod: ReadonlyMap<string, Version>;
-}
-
 /**
- * Compares the pods of workloads that share their requests. ReplicaSets take part, so that a version keeps its rank
- * after a rollout. Workloads with the same images differ by their names.
+ * The versions of workloads that share their requests.
  * @param earlierPods pods that served a request, and may be gone
  */
-export function versionsOf(
-  ids: readonly string[],
-  earlierPods: readonly Pod[],
+export function versionsIn(
   inventory: Inventory,
+  ids: readonly string[],
+  earlierPods: readonly Pod[] = [],
 ): Versions {
-  const nodes = ids.map(nodeOfId);
-  const objects = nodes.flatMap((node) => inventory.objectOf(node) ?? []);
-  const pods = [...ids.flatMap((id) => inventory.pods.get(id) ?? []), ...earlierPods];
-  const owned = objects.flatMap(({ metadata }) => inventory.replicaSets.get(metadata.uid ?? "") ?? []);
-  const images = imageVersionsOf({ object: objects[0], replicaSets: owned, pods });
-  const hasImages = new Set(images.values()).size > 1;
-  const nameOf = (pod: ApiObject): string =>
-    isKind(pod, "Pod") ? templateOwnerOf(inventory.owners, pod).name : "";
-  const labels = hasImages ? [...images.values()] : nodes.map(({ name }) => name);
-  const all = [...new Set(labels)]
-    .sort((a, b) => compareText(padded(a), padded(b)))
-    .map((label, rank) => ({ label, rank }));
-  if (all.length < 2) return { all: [], byPod: new Map() };
-  const byLabel = new Map(all.map((version) => [version.label, version]));
-  const entries = pods.flatMap((pod) => {
-    const version = byLabel.get(hasImages ? (images.get(pod) ?? "") : nameOf(pod));
-    return version ? [[pod.metadata.uid, version] as const] : [];
+  const workloads = ids.map((id) => {
+    const node = nodeOfId(id);
+    const object = inventory.objectOf(node);
+    const revisions = inventory.revisions.get(object?.metadata.uid ?? "-") ?? [];
+    return { name: node.name, object, revisions, pods: inventory.pods.get(id) ?? [] };
   });
-  return { all, byPod: new Map(entries) };
+  const earlier = earlierPods.flatMap((pod) => {
+    const { id, name } = templateOwnerOf(inventory.owners, pod);
+    return ids.includes(id) ? [[name, pod] as const] : [];
+  });
+  return versionsOf(workloads, earlier);
 }
 
-export function responseOf(call: LoggedCall, inventory: Inventory, { byPod }: Versions): UserResponse {
+export function responseOf(call: LoggedCall, inventory: Inventory, { byUid }: Versions): UserResponse {
   const pod = servingPod(call, inventory)?.metadata.uid;
-  return { at: call.at, isOk: call.failure === undefined, pod, version: byPod.get(pod ?? "") };
+  return { at: call.at, isOk: call.failure === undefined, pod, version: byUid.get(pod ?? "") };
 }
 
 /** The first call of each interval in the last second. Pods and users take turns, if both have made one. */

@@ -1,4 +1,5 @@
 /** The parts of an application, and the calls between them. An object's id is `KIND/NAMESPACE/NAME`. */
+import type { Version } from "../model/pods";
 import type { PolicyDenial } from "../../shared/contracts/policy-denial";
 import type { TraceRequest } from "../../shared/contracts/request-trace";
 import type { Rejection } from "../../shared/contracts/rejection";
@@ -85,13 +86,6 @@ export interface UsedObject {
   readonly pods?: readonly string[];
   /** Bound claims only. */
   readonly storage?: "disk" | "folder" | "share" | undefined;
-}
-
-/** An image's tag, or else whatever tells the pods behind one address apart. */
-export interface Version {
-  readonly label: string;
-  /** Its position among the versions that it is compared with. */
-  readonly rank: number;
 }
 
 /** A NetworkPolicy that selects pods of a workload. */

@@ -14,10 +14,12 @@ interface Versioned {
 /** Stored objects are immutable. */
 const known = new WeakMap<ApiObject, readonly string[]>();
 
-function imagesOf(object: ApiObject): readonly string[] {
+export function imagesOf(object: ApiObject): readonly string[] {
   const images =
     known.get(object) ??
-    recordsIn(at(templateOf(object), "spec.containers")).map((one) => textIn(one, "image"));
+    recordsIn(at(templateOf(object) ?? at(object, "data.spec.template"), "spec.containers")).map((one) =>
+      textIn(one, "image"),
+    );
   known.set(object, images);
   return images;
 }

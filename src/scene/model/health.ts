@@ -1,3 +1,4 @@
+import type { Version } from "./pods";
 import type { FaultName } from "../../shared/contracts/faults";
 import type { MasterProcedure } from "../../shared/contracts/masters";
 
@@ -77,6 +78,8 @@ export interface TrafficView {
   readonly okShare: number;
   /** Whether each of the last responses that `okShare` counts was a success, oldest first; absent for none. */
   readonly responses?: readonly boolean[];
+  /** The version that served each success among `responses`; absent if their workloads have only one. */
+  readonly servedBy?: readonly Version[];
   /** The number of all requests that have failed; absent for none. */
   readonly failures?: number;
   readonly lastError: string;

@@ -21,6 +21,13 @@ export type ActualPod = "none" | "starting" | "running" | "ready" | "exited";
 /** Whether a pod was created from its workload's current template, or from another one. */
 export type PodRevision = "old" | "new";
 
+/** An image's tag, or else whatever tells the pods behind one address apart. */
+export interface Version {
+  readonly label: string;
+  /** Its position among the versions that it is compared with, oldest first. */
+  readonly rank: number;
+}
+
 export interface ContainerView {
   readonly name: string;
   readonly image: string;
@@ -45,6 +52,8 @@ export interface PodView {
   readonly shortName: string;
   /** The tag of its first container's image: `latest` if it names none, or `@` and the start of its digest. */
   readonly tag?: string;
+  /** Set if its workload, or another that serves the users, has had a second version. */
+  readonly version?: Version;
   /** The pod's `spec.nodeName`, or "" while it is unscheduled. */
   readonly node: string;
   /** The ID of the pod's Deployment, or else of its owner or the pod itself: `Deployment/default/web`. */
@@ -53,6 +62,8 @@ export interface PodView {
   readonly owner: string;
   /** Set while its Deployment, StatefulSet or DaemonSet still has a pod of an old revision. */
   readonly revision?: PodRevision;
+  /** Set with `revision` if the versions alone tell the old pods from the new. */
+  readonly isRevisionInVersion?: true;
   /** Whether the object exists in etcd. False for an orphan, and for a static pod without a mirror pod. */
   readonly recorded: boolean;
   /** kubectl's STATUS column: Running, Pending, ContainerCreating, CrashLoopBackOff, Terminating … */

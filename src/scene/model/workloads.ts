@@ -1,5 +1,6 @@
 import type { OrderedWait } from "../../cluster/diagnosis/ordered-wait";
 import type { Progress } from "../../cluster/diagnosis/progress";
+import type { Version } from "./pods";
 
 /** One ReplicaSet of a Deployment. */
 export interface ReplicaSetView {
@@ -36,6 +37,7 @@ export interface WorkloadSettings {
 
 /** The HorizontalPodAutoscaler that sets a workload's replicas. */
 interface AutoscalerView {
+  readonly name: string;
   /** Its metrics as in kubectl's TARGETS column, such as `cpu: 85%/50%`. */
   readonly targets: string;
   readonly min: number;
@@ -53,6 +55,15 @@ interface BudgetView {
   readonly desiredHealthy: number;
 }
 
+/** An earlier revision of a workload's template. */
+export interface Rollback {
+  readonly revision: number;
+  /** `kubectl rollout undo` chooses it without `--to-revision`. */
+  readonly isPrevious: boolean;
+  /** The label of its version, unless that is the current one. */
+  readonly version?: string;
+}
+
 /** A workload with its desired, reported and running replicas. */
 export interface WorkloadView {
   /** The kind, namespace and name, for example `Deployment/default/web`. */
@@ -66,6 +77,13 @@ export interface WorkloadView {
   /** The number of pods that are actually ready on their hosts. */
   readonly reallyReady: number;
   readonly images: readonly string[];
+  /** The template's first container, with the kind of its preStop hook. */
+  readonly container?: { readonly name: string; readonly preStop?: "sleep" | "other" };
+  /** That container's other images, in earlier revisions. */
+  readonly earlierImages?: readonly string[];
+  /** The template's version; see `PodView.version`. */
+  readonly version?: Version;
+  readonly rollback?: Rollback;
   readonly pods: readonly string[];
   readonly replicaSets: readonly ReplicaSetView[];
   /** The rollout's bounds: the maximum number of pods, and the minimum number of available pods. */

@@ -1,11 +1,12 @@
 import type { Cluster } from "../../cluster/cluster";
 import { SECOND, type Micros } from "../../machine/kernel/time";
 import type { UserResponses } from "../../shared/contracts/incidents";
-import { SHOWN_RESPONSES } from "../../shared/contracts/traffic";
+import { failuresAmong, SHOWN_RESPONSES } from "../../shared/contracts/traffic";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import { targetId } from "../narration/target-id";
 import { userFailuresOf } from "../narration/user-failures";
 import type { CloudView, TrafficView } from "../model/health";
+import { lazyVersions } from "../versions/lazy-versions";
 
 /** Traffic has recovered once this share succeeds, and no request has failed for `RECOVERY_TIME`. */
 const RECOVERED_SHARE = 0.95;
@@ -27,6 +28,7 @@ export function trafficView(cluster: Cluster): TrafficView {
   // The failures that `okShare` excludes are not shown either.
   const count = Math.min(SHOWN_RESPONSES, outcomes.total);
   const responses = users.responsesUntil(cluster.kernel.now, count).map((error) => error === "");
+  const servedBy = lazyVersions.ifLoaded?.(cluster).ofResponses(count - failuresAmong(responses));
   const hasNoFailure = (span: Micros): boolean => users.outcomes(span).lastError === "";
   const isShownOk = count === SHOWN_RESPONSES && !responses.includes(false);
   const hasRecovered =
@@ -41,6 +43,7 @@ export function trafficView(cluster: Cluster): TrafficView {
     ...((chosenTarget ?? url) && !site && { hasNoAddress: true }),
     okShare,
     ...(count > 0 && { responses }),
+    ...(servedBy && { servedBy }),
     ...(hasRecovered && { hasRecovered }),
     ...(failing && failing.ips.length > 0 && { failingIps: failing.ips }),
     ...(failing?.isDown && { isDown: true }),

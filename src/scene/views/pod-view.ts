@@ -18,6 +18,8 @@ import type { TimerView } from "../model/timers";
 export interface PodPlace {
   readonly workload: string;
   readonly revision?: PodRevision | undefined;
+  readonly version?: PodView["version"] | undefined;
+  readonly isRevisionInVersion?: boolean;
   readonly slot: number;
   readonly timers: readonly TimerView[];
   readonly why: string;
@@ -73,6 +75,8 @@ export function podView(pod: Pod, actual: ActualPodState | undefined, place: Pod
     workload: place.workload,
     owner: pod.metadata.ownerReferences?.find((o) => o.controller && o.kind !== "Node")?.uid ?? "",
     ...(place.revision && { revision: place.revision }),
+    ...(place.version && { version: place.version }),
+    ...(place.isRevisionInVersion && { isRevisionInVersion: true }),
     recorded: true,
     status,
     phase: pod.status.phase ?? "Pending",

@@ -18,6 +18,8 @@ import { deepEqual } from "../../shared/data/deep-equal";
 import { eventsAbout, newestOf } from "../../cluster/observation/event-index";
 import { hasComponent, isDrawnAsProcess } from "./machine-part";
 import { unreadyProbeMessage } from "../../cluster/observation/probe-failures";
+import type { ClusterVersions } from "../versions/cluster-versions";
+import { lazyVersions } from "../versions/lazy-versions";
 
 /** A cached view and the inputs that it was built from. */
 interface Memo {
@@ -40,6 +42,9 @@ export class PodViews {
   #revisions: ReadonlyMap<string, PodRevision> = new Map();
   /** Identifies the state of etcd from which `#revisions` was computed. */
   #recordedVersion = "";
+  #withoutNewVersion: ReadonlySet<string> = new Set();
+  /** Those of the last build. */
+  versions: ClusterVersions | undefined;
 
   constructor(cluster: Cluster, places?: Places) {
     this.#cluster = cluster;
@@ -53,6 +58,8 @@ export class PodViews {
     const version = `${recorded.resetCount} ${recorded.revision}`;
     if (version !== this.#recordedVersion) this.#revisions = podRevisions(recorded);
     this.#recordedVersion = version;
+    this.versions = lazyVersions.ifLoaded?.(this.#cluster);
+    this.#withoutNewVersion = this.#rolloutsWithoutNewVersion();
     const actual = new Map<string, ActualPods>();
     for (const h of kernel.network.hosts.values()) {
       if (h.kind === "master" || h.kind === "worker") actual.set(h.name, actualPods(h));
@@ -74,6 +81,18 @@ export class PodViews {
     return views;
   }
 
+  /** The workloads that have an old pod of their template's version. */
+  #rolloutsWithoutNewVersion(): ReadonlySet<string> {
+    const { recorded } = this.#cluster;
+    const ids = new Set<string>();
+    for (const pod of this.#revisions.size > 0 ? recorded.pods.values() : []) {
+      if (this.#revisions.get(pod.metadata.uid) !== "old") continue;
+      const id = workloadOf(recorded, pod);
+      if (this.versions?.ofPod(pod.metadata.uid) === this.versions?.ofWorkload(id)?.version) ids.add(id);
+    }
+    return ids;
+  }
+
   #memoize(
     pod: Pod,
     node: Node | undefined,
@@ -87,6 +106,9 @@ export class PodViews {
     const blocker = isPodReady(pod) ? undefined : podBlocker(pod, recorded, mounts);
     const why = statusMessage(pod) || (newestOf(mounts)?.message ?? failingProbe(pod, kubelet));
     const revision = this.#revisions.get(pod.metadata.uid);
+    const version = this.versions?.ofPod(pod.metadata.uid);
+    const isRevisionInVersion =
+      revision !== undefined && !this.#withoutNewVersion.has(workloadOf(recorded, pod));
     const noPower = this.#cluster.kernel.network.hosts.get(pod.spec.nodeName ?? "")?.powered === false;
     if (
       known !== undefined &&
@@ -96,6 +118,8 @@ export class PodViews {
       known.why === why &&
       deepEqual(known.view.blocker, blocker) &&
       known.view.revision === revision &&
+      deepEqual(known.view.version, version) &&
+      (known.view.isRevisionInVersion ?? false) === isRevisionInVersion &&
       (known.view.noPower ?? false) === noPower &&
       // A ReplicaSet can be orphaned or adopted without any change to its pods.
       (known.view.workload === "" || known.view.workload === workloadOf(recorded, pod)) &&
@@ -110,6 +134,8 @@ export class PodViews {
         ? -1
         : this.#slots.place(pod.metadata.uid, pod.spec.nodeName ?? "", isInSystemNamespace(pod.metadata)),
       revision,
+      version,
+      isRevisionInVersion,
       timers,
       why,
       blocker,

@@ -70,7 +70,14 @@ export function attachedViews(
   const { minReplicas: min = 1, maxReplicas: max = min } = autoscaler?.spec ?? {};
   return {
     ...(autoscaler && {
-      autoscaler: { targets: autoscalerTargets(autoscaler), min, max, ...cpu, ...disabled },
+      autoscaler: {
+        name: autoscaler.metadata.name,
+        targets: autoscalerTargets(autoscaler),
+        min,
+        max,
+        ...cpu,
+        ...disabled,
+      },
     }),
     ...(budget && { budget: { name: budget.metadata.name, desiredHealthy: budget.status.desiredHealthy } }),
   };

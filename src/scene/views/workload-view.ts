@@ -42,7 +42,7 @@ export function deploymentView(
     want,
     believedReady: d.status.readyReplicas ?? 0,
     reallyReady: pods.filter((p) => p.actual === "ready").length,
-    images: imagesOf(d.spec.template),
+    ...templateView(d.spec.template),
     pods: pods.map((p) => p.uid),
     replicaSets: views,
     ...bounds,
@@ -70,7 +70,7 @@ function plainView({ kind, metadata, want, ready, template }: Plain, pods: reado
     want,
     believedReady: ready,
     reallyReady: pods.filter((p) => p.actual === "ready").length,
-    images: imagesOf(template),
+    ...templateView(template),
     pods: pods.map((p) => p.uid),
     replicaSets: [],
     maxTotal: want,
@@ -131,6 +131,12 @@ export function cronJobView(cronJob: CronJob, now: number): PlainView {
 
 const imagesOf = (template: PodTemplateSpec | undefined): readonly string[] =>
   (template?.spec?.containers ?? []).map((c) => c.image ?? "");
+
+function templateView(template: PodTemplateSpec | undefined): Pick<WorkloadView, "images" | "container"> {
+  const { name, lifecycle } = template?.spec?.containers[0] ?? {};
+  const preStop = lifecycle?.preStop && ({ preStop: lifecycle.preStop.sleep ? "sleep" : "other" } as const);
+  return { images: imagesOf(template), ...(name && { container: { name, ...preStop } }) };
+}
 
 function replicaSetView(s: ReplicaSet, current: boolean): ReplicaSetView {
   const revision = s.metadata.annotations?.[REVISION] ?? "0";

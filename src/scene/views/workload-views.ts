@@ -4,6 +4,7 @@ import type { ReplicaSet } from "../../kubernetes/api/types";
 import { attachedViews, workloadSettingsOf } from "./workload-settings";
 import type { PodView } from "../model/pods";
 import type { WorkloadView } from "../model/workloads";
+import type { ClusterVersions } from "../versions/cluster-versions";
 import { bareSetView, cronJobView, daemonSetView, deploymentView, jobView } from "./workload-view";
 import { progressOf } from "./workload-progress";
 import { isUnusedAddon } from "./unused-addon";
@@ -16,6 +17,7 @@ export function workloadViews(
   pods: ReadonlyMap<string, PodView>,
   usersService: string,
   now: number,
+  versions?: ClusterVersions,
 ): WorkloadView[] {
   const podsOf = new Map<string, PodView[]>();
   for (const p of pods.values()) {
@@ -64,7 +66,11 @@ export function workloadViews(
     rows.push({ ...jobView(j, podsOf.get(idOf("Job", j)) ?? []), ...progressOf(recorded, j) });
   for (const c of recorded.cronJobs.values())
     rows.push({ ...cronJobView(c, now), ...progressOf(recorded, c) });
-  return rows.map((row) => (isAddOn(row) ? { ...row, isAddOn: true } : row));
+  return rows.map((row) => ({
+    ...row,
+    ...versions?.ofWorkload(row.id),
+    ...(isAddOn(row) && { isAddOn: true }),
+  }));
 }
 
 function idOf(kind: string, { metadata }: { metadata: { namespace: string; name: string } }): string {

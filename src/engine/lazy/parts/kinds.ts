@@ -4,6 +4,8 @@ import { FirewallNarrator, policiesBlockingUsers } from "../../../scene/views/fi
 import { lazyPolicyNarration } from "../../../scene/narration/lazy-policy-narration";
 import { authorizationObserver } from "../../../kubernetes/apiserver/auth/authorization-observer";
 import { volumeObserver } from "../../../kubernetes/node/kubelet/volumes/volume-observer";
+import { clusterVersionsOf } from "../../../scene/versions/cluster-versions";
+import { lazyVersions } from "../../../scene/versions/lazy-versions";
 import { lazyWaits } from "../../../scene/waits/lazy-waits";
 import { WorkloadWaits } from "../../../scene/waits/workload-waits";
 import { lazyMechanismNarration } from "../../../scene/narration/lazy-mechanism-narration";
@@ -106,6 +108,7 @@ lazyPolicyNarration.provide({
   whyShutOut,
   whyStopped,
 });
+lazyVersions.provide(clusterVersionsOf);
 lazyWaits.provide((cluster) => new WorkloadWaits(cluster));
 lazyMechanismNarration.provide((cluster) => new MechanismCaptions(cluster));
 authorizationObserver.provide(recordAuthorization);
