@@ -68,13 +68,13 @@ function countWords(roots: readonly Element[]): number {
   return count;
 }
 
-test("the first screen has at most 116 words, and 22 in its bars", async ({ page }) => {
+test("the first screen has at most 123 words, and 22 in its bars", async ({ page }) => {
   await loadPage(page);
   await expect(page.locator('[data-pod^="default/web-"]')).toHaveCount(3);
   await expect(page.locator(".course-offer")).toBeVisible();
   expect(await page.locator(".view-bar").evaluateAll(countWords)).toBe(5);
   expect(await page.locator(".top-bar, .transport").evaluateAll(countWords)).toBeLessThanOrEqual(22);
-  expect(await page.locator("body").evaluateAll(countWords)).toBeLessThanOrEqual(116);
+  expect(await page.locator("body").evaluateAll(countWords)).toBeLessThanOrEqual(123);
 });
 
 test("each view shows the status once, and a narrow top bar has a menu of views", async ({ page }) => {

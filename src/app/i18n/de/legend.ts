@@ -27,8 +27,9 @@ export const legend: LegendMessages = {
     unknown: "Schraffiert: unbekannt oder verwaist (gelöscht, läuft aber noch)",
     believed: "Läuft nicht, wird aber noch als laufend gemeldet",
     letter: "Pods mit demselben Buchstaben gehören zu einem Workload",
-    oldRevision: "„alt“ und spitze Ecken: während eines Rollouts ein Pod einer alten Revision",
-    newRevision: "„neu“ oder eine gefüllte Ecke: während eines Rollouts ein Pod der neuen Revision",
+    versions: "Jede Version hat eine Farbe und eine Form: an ihren Pods, Anfragen und Antworten",
+    oldRevision: "„alt“ und spitze Ecken: ein alter Pod, in einem Rollout ohne neue Version",
+    newRevision: "„neu“ oder eine gefüllte Ecke: ein neuer Pod, in einem solchen Rollout",
     restarts: "Zahl der Neustarts",
     readyContainers:
       "Einer von zwei Containern ist bereit, wie in der Spalte READY von kubectl. Sidecars zählen mit.",

@@ -2,7 +2,24 @@
 import type { Translations } from "../text";
 import { plural } from "./plural";
 
-export const workloadBar: Pick<Translations["text"], "ledger"> = {
+export const workloadBar: Pick<Translations["text"], "release" | "ledger"> = {
+  release: {
+    group: (name) => `Releases und Autoscaling von ${name}`,
+    more: "Mehr",
+    next: (version) => `${version} ausrollen`,
+    other: "Ausrollen…",
+    broken: "Defekte Version ausrollen",
+    brokenShort: "Defekte Version",
+    rollback: (target) => `Zurück zu ${target}`,
+    revision: (revision) => `Revision ${revision}`,
+    addPreStop: "preStop hinzufügen",
+    removePreStop: "preStop entfernen",
+    autoscale: "Autoscaling",
+    removeAutoscaler: "Autoscaler löschen",
+    usage: (percent) => (percent === undefined ? "unbekannt" : `${percent} %`),
+    target: (percent) => `Ziel ${percent} %`,
+    readyOf: (version, ready, total) => `${version}: ${ready} von ${total} bereit`,
+  },
   ledger: {
     title: "Workloads",
     counted: {

@@ -8,6 +8,23 @@ const ABSENT: Readonly<Record<string, string>> = {
 };
 
 export const workloadBar = {
+  release: {
+    group: (name: string) => `Releases and autoscaling of ${name}`,
+    more: "More",
+    next: (version: string) => `Release ${version}`,
+    other: "Release…",
+    broken: "Release a broken version",
+    brokenShort: "Release broken",
+    rollback: (target: string) => `Roll back to ${target}`,
+    revision: (revision: number) => `revision ${revision}`,
+    addPreStop: "Add preStop",
+    removePreStop: "Remove preStop",
+    autoscale: "Autoscale",
+    removeAutoscaler: "Delete the autoscaler",
+    usage: (percent: number | undefined) => (percent === undefined ? "unknown" : `${percent} %`),
+    target: (percent: number) => `target ${percent} %`,
+    readyOf: (version: string, ready: number, total: number) => `${version}: ${ready} of ${total} ready`,
+  },
   ledger: {
     title: "Workloads",
     /** Each follows a number. */

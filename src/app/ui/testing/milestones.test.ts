@@ -81,14 +81,9 @@ it.each([
   ["scale deploy/web --replicas 1; sleep 40", /^ready$/],
   ["scale deploy/web --replicas 0; sleep 0.1", /^…; 3 Terminating$/],
   ["scale deploy/web --replicas 0; sleep 40", /^no pods$/],
-  [
-    "autoscale deploy/web --min 3 --max 5 --cpu 50%; sleep 40",
-    /^all ready; autoscaler: CPU .*, target 50 %$/,
-  ],
-  [
-    "set image deploy/web '*=missing'; sleep 40",
-    /^…; \w*ImagePull\w*; Rollout: 3 old, 1 new; At most 4 pods/,
-  ],
+  ["autoscale deploy/web --min 3 --max 5 --cpu 50%; sleep 40", /^all ready$/],
+  ["autoscale deploy/web --min 3 --max 5 --memory 1Gi; sleep 40", /^all ready; autoscaler: memory: /],
+  ["set image deploy/web '*=missing'; sleep 40", /^…; \w*ImagePull\w*; At most 4 pods/],
 ])("folds the milestones only at rest, after kubectl %s", (line, expected) => {
   const { shell, bar } = start();
   shell(`kubectl ${line}`);

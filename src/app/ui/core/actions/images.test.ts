@@ -14,14 +14,14 @@ describe("image suggestions", () => {
   it.each(["kubarium/web:1.0", "nginx:1.27", "registry.k8s.io/coredns/coredns:v1.13.1"])(
     "suggests only existing images for %s, except the one labeled as missing",
     (current) => {
-      const choices = imageChoices(current);
+      const choices = imageChoices({ images: [current] });
       expect(choices).toHaveLength(4);
       for (const { value, note } of choices) expect(exists(value), value).toBe(note !== text.images.missing);
     },
   );
 
   it("suggests the next version first if the tag is numeric", () => {
-    expect(imageChoices("kubarium/web:1.0")[0]?.value).toBe("kubarium/web:2.0");
-    expect(imageChoices("localhost:5000/web")).toHaveLength(3);
+    expect(imageChoices({ images: ["kubarium/web:1.0"] })[0]?.value).toBe("kubarium/web:2.0");
+    expect(imageChoices({ images: ["localhost:5000/web"] })).toHaveLength(3);
   });
 });

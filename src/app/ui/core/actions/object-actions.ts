@@ -3,25 +3,18 @@ import { text } from "../../../i18n/text";
 import { ROLLOUT_KINDS } from "../../../../shared/kubernetes/kubectl-rollout";
 import { openLayer, useNavigation } from "../navigation/navigation";
 import { viewOf, type CreatableKind } from "../navigation/layers";
-import { toast } from "../settings/ui-store";
-import { runLine } from "../session/run-line";
 import { editEntity } from "./file-editors";
-import { namespaceFlag } from "./kubectl-args";
+import { kubectlLine, type NamedObject } from "./kubectl-args";
 import { nameOf } from "./names";
 import { workloadOf } from "./pod-actions";
-import { attempt } from "./requests";
+import { attempt, runOrToast } from "./requests";
+import { preStopAction, rollbackAction } from "./rollout-actions";
 import type { Action, ActionContext } from "./types";
 
-interface Target {
-  readonly kind: string;
-  readonly namespace: string;
-  readonly name: string;
-}
-
 /** The API object behind an entity of the Machines view, except for a pod, which has its own actions. */
-function targetOf({ scene, entity }: ActionContext): Target | undefined {
+function targetOf({ scene, entity }: ActionContext): NamedObject | undefined {
   if (!scene || !entity) return undefined;
-  const withKind = (kind: string, view?: Omit<Target, "kind">): Target | undefined =>
+  const withKind = (kind: string, view?: Omit<NamedObject, "kind">): NamedObject | undefined =>
     view && { ...view, kind };
   const service = entity.kind === "service" ? scene.services[entity.id] : undefined;
   if (service) return withKind(service.backends ? service.type : "Service", service);
@@ -38,9 +31,7 @@ const kindOf = (context: ActionContext): string => targetOf(context)?.kind ?? ""
 function kubectlAction(verb: string, action: Pick<Action, "id" | "label" | "shown">): Action {
   const kubectl = (context: ActionContext): string => {
     const target = targetOf(context);
-    return target
-      ? `kubectl ${verb} ${target.kind.toLowerCase()}/${target.name}${namespaceFlag(target.namespace)}`
-      : "";
+    return target ? kubectlLine(verb, target) : "";
   };
   return {
     ...action,
@@ -49,11 +40,7 @@ function kubectlAction(verb: string, action: Pick<Action, "id" | "label" | "show
     harms: ({ entity }) => (entity ? nameOf(entity) : undefined),
     perform(context) {
       const label = action.label(context);
-      const done = runLine("menu", kubectl(context));
-      attempt(
-        label,
-        done.then(({ code, output }) => code === 0 || toast("bad", text.toast.failed(label), output.trim())),
-      );
+      attempt(label, runOrToast(label, kubectl(context)));
     },
   };
 }
@@ -93,27 +80,16 @@ const editAction: Action = {
   perform: ({ entity }) => editEntity(entity),
 };
 
-const undoAction = kubectlAction("rollout undo", {
-  id: "rollout-undo",
-  label: () => text.menu.rolloutUndo,
-  shown: hasRollouts,
-});
-
-/** During a Deployment's rollout, **Roll back** is one of its main actions. */
-function isRolling(context: ActionContext): boolean {
-  const workload = workloadOf(context);
-  return workload !== undefined && workload.rolling && workload.replicaSets.length > 1;
-}
-
 export const objectActions: readonly Action[] = [
   editAction,
   createFor("expose", "Service", () => text.menu.expose, ROLLOUT_KINDS),
-  { ...undoAction, main: undoAction.label, isMain: isRolling },
+  rollbackAction,
   kubectlAction("rollout restart", {
     id: "rollout-restart",
     label: () => text.menu.rolloutRestart,
     shown: hasRollouts,
   }),
+  preStopAction,
   createFor("autoscale", "HorizontalPodAutoscaler", () => text.menu.autoscale, SCALABLE_KINDS),
   createFor("add-budget", "PodDisruptionBudget", () => text.menu.addBudget, SCALABLE_KINDS),
 ];

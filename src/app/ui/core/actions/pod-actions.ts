@@ -5,11 +5,10 @@ import { noteKubectl } from "../session/kubectl-log";
 import { run } from "../session/session-transport";
 import { inspect } from "../navigation/navigation";
 import { bindAction } from "./binding";
-import { imageChoices } from "./images";
 import { lookInsideAction } from "./inside-actions";
 import { namespaceFlag, objectArgs } from "./kubectl-args";
 import { prompt } from "./prompt";
-import { requestOrToast, attempt, deletePodRequest, isScalable, setImage } from "./requests";
+import { requestOrToast, attempt, deletePodRequest, isScalable } from "./requests";
 import { canScaleTo, scaleBy, scaleTo, scaleCommand, targetReplicasOf } from "./scaling";
 import type { Action, ActionContext } from "./types";
 
@@ -76,41 +75,6 @@ const scaleToAction: Action = {
     void prompt({ title: text.prompts.scale(workload.name), value, type: "number" }).then((input) => {
       if (input !== null) scaleTo(workload, Number(input));
     });
-  },
-};
-
-/** Prompts for an image and sets it. */
-export function changeImage(workload: WorkloadView): void {
-  const [current = ""] = workload.images;
-  const earlier = workload.replicaSets.flatMap(({ images }) => images.slice(0, 1));
-  const choices = imageChoices(current, earlier);
-  const question = { title: text.prompts.image(workload.name), value: current, choices };
-  void prompt({ ...question, type: "text" }).then((input) => {
-    const image = input?.trim();
-    if (!image) return;
-    const { kind, name, namespace } = workload;
-    noteKubectl(`kubectl set image ${kind.toLowerCase()}/${name} '*=${image}'${namespaceFlag(namespace)}`);
-    attempt(text.menu.setImage, setImage(workload, image));
-  });
-}
-
-const setImageAction: Action = {
-  id: "set-image",
-  group: "selected",
-  main: () => text.selection.image,
-  of: (_, name) => text.menu.imageOf(name),
-  label: () => text.menu.setImage,
-  kubectl: (context) => {
-    const workload = workloadOf(context);
-    return workload
-      ? `kubectl set image ${workload.kind.toLowerCase()}/${workload.name} '*=IMAGE'` +
-          namespaceFlag(workload.namespace)
-      : "";
-  },
-  shown: (context) => scalable(context) !== undefined,
-  perform: (context) => {
-    const workload = workloadOf(context);
-    if (workload) changeImage(workload);
   },
 };
 
@@ -232,5 +196,4 @@ export const podActions: readonly Action[] = [
   scaleToAction,
   scaleDownAction,
   scaleUpAction,
-  setImageAction,
 ];

@@ -14,6 +14,7 @@ import { addAction, deleteAction, objectActions } from "./object-actions";
 import { openInFilesAction } from "./open-in-files";
 import { podActions } from "./pod-actions";
 import { sendRequestAction } from "./request-actions";
+import { setImageAction } from "./rollout-actions";
 import { sendUsersAction } from "./send-users";
 import { restartProxyAction, startAction, stopAction } from "./start-stop";
 import type { Action, ActionContext } from "./types";
@@ -21,6 +22,7 @@ import { whatIfOfAction, whatIfRestartAction } from "./what-if";
 
 const entityActions: readonly Action[] = [
   ...podActions,
+  setImageAction,
   sendRequestAction,
   sendUsersAction,
   startAction,

@@ -2,8 +2,10 @@
 import { RewoundError } from "../../../worker/client/client";
 import type { WorkerApiResponse, HttpRequestSpec } from "../../../worker/protocol/protocol";
 import { text } from "../../../i18n/text";
+import { runLine } from "../session/run-line";
 import { requestApi } from "../session/session-transport";
 import { toast } from "../settings/ui-store";
+import type { NamedObject } from "./kubectl-args";
 
 export const MERGE = { "content-type": "application/merge-patch+json" };
 const STRATEGIC = { "content-type": "application/strategic-merge-patch+json" };
@@ -15,12 +17,6 @@ const SCALABLE: Readonly<Record<string, string>> = {
   StatefulSet: "/apis/apps/v1/namespaces/{ns}/statefulsets/{name}",
   ReplicationController: "/api/v1/namespaces/{ns}/replicationcontrollers/{name}",
 };
-
-export interface NamedObject {
-  readonly kind: string;
-  readonly namespace: string;
-  readonly name: string;
-}
 
 export const isScalable = (kind: string): boolean => SCALABLE[kind] !== undefined;
 
@@ -94,21 +90,8 @@ export function attempt(label: string, work: Promise<unknown>): void {
   work.catch((error: unknown) => toastFailure(label, error));
 }
 
-interface PodTemplateOwner {
-  readonly spec?: {
-    readonly template?: { readonly spec?: { readonly containers?: readonly { readonly name: string }[] } };
-  };
-}
-
-/** As `kubectl set image NAME *=IMAGE`: reads the containers' names, then patches them all. */
-export async function setImage(object: NamedObject, image: string): Promise<void> {
-  const label = text.menu.setImage;
-  const path = pathOf(object);
-  const read = await requestOrToast(label, { method: "GET", path });
-  if (!read || read.status !== 200) return;
-  const containers = (read.body as PodTemplateOwner).spec?.template?.spec?.containers ?? [];
-  const body = {
-    spec: { template: { spec: { containers: containers.map(({ name }) => ({ name, image })) } } },
-  };
-  await requestOrToast(label, { method: "PATCH", path, headers: STRATEGIC, body });
+/** Runs a command line, and shows its output in a toast if it fails. */
+export async function runOrToast(label: string, line: string): Promise<void> {
+  const { code, output } = await runLine("menu", line);
+  if (code !== 0) toast("bad", text.toast.failed(label), output.trim());
 }

@@ -8,7 +8,7 @@ import { noteKubectl } from "../session/kubectl-log";
 import { deferAction } from "../session/startup-progress";
 import { toast } from "../settings/ui-store";
 import { cancelBurst, extendBurst, hasBurst } from "./burst";
-import { namespaceFlag } from "./kubectl-args";
+import { kubectlLine } from "./kubectl-args";
 import { requestOrToast, scaleRequest } from "./requests";
 import { without } from "./without";
 
@@ -49,8 +49,8 @@ export function useTargetReplicas(workload: WorkloadView): number {
 export const canScaleTo = (workload: WorkloadView, replicas: number): boolean =>
   replicas >= 0 && replicas <= Math.max(MAX_STAGE_REPLICAS, targetReplicasOf(workload));
 
-export const scaleCommand = ({ kind, name, namespace }: WorkloadView, replicas: number | "N"): string =>
-  `kubectl scale ${kind.toLowerCase()}/${name} --replicas=${replicas}${namespaceFlag(namespace)}`;
+export const scaleCommand = (workload: WorkloadView, replicas: number | "N"): string =>
+  kubectlLine("scale", workload, ` --replicas=${replicas}`);
 
 /** The workloads whose request awaits its response. */
 const inFlight = new Set<string>();

@@ -4,7 +4,8 @@ import { menuMessages } from "../../../i18n/menus";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../scene/cluster-store";
 import { startSession } from "../session/stage";
 import { run } from "../session/session-transport";
-import { requestOrToast, attempt, setImage } from "./requests";
+import { requestOrToast, attempt, runOrToast } from "./requests";
+import { setImageLine } from "./kubectl-args";
 
 const WEB = { kind: "Deployment", namespace: "default", name: "web" } as const;
 
@@ -24,6 +25,9 @@ const mastersOf = ({ hosts }: Scene): string[] =>
 const request = (id: SituationId, spec: HttpRequestSpec): Promise<unknown> =>
   requestOrToast(menuMessages().failures[id].label, spec);
 
+const setImage = (id: SituationId, image: string): Promise<void> =>
+  runOrToast(menuMessages().failures[id].label, setImageLine(WEB, "*", image));
+
 /** The faults of each preset. They are applied as user actions, so that they can be undone. */
 const SITUATIONS: Readonly<Record<SituationId, Step>> = {
   quorum: async (scene) => {
@@ -31,8 +35,8 @@ const SITUATIONS: Readonly<Record<SituationId, Step>> = {
     await off(first);
     await off(second);
   },
-  image: () => setImage(WEB, "kubarium/nothing:1.0"),
-  crash: () => setImage(WEB, "kubarium/crash:1.0"),
+  image: () => setImage("image", "kubarium/nothing:1.0"),
+  crash: () => setImage("crash", "kubarium/crash:1.0"),
   selector: () =>
     request("selector", {
       method: "PATCH",

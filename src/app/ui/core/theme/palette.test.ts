@@ -78,6 +78,10 @@ describe.each(THEMES)("the $name theme", ({ rules, apart: minDistance, words, ou
     }
   });
 
+  it.each(["version-1", "version-2", "version-3"])("gives the text on %s enough contrast", (version) => {
+    expect(contrast(colour(version), colour("bg"))).toBeGreaterThanOrEqual(words);
+  });
+
   it.each(STATES)("gives the outline of %s enough contrast", (state) => {
     expect(contrast(colour(state), colour("card"))).toBeGreaterThanOrEqual(outlines);
   });

@@ -1,5 +1,6 @@
 /** The parts of the picture, before they have places. The audit compares them with the cluster. */
-import type { CallEdge, RouteRule, Version } from "../../../../scene/application/types";
+import type { CallEdge, RouteRule } from "../../../../scene/application/types";
+import type { Version } from "../../../../scene/model/pods";
 import type { PodView } from "../../../../scene/model/pods";
 import type { FieldToCheck } from "../../../../shared/contracts/request-trace";
 import type { Change } from "../shared/kit/changes";

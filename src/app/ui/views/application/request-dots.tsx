@@ -6,7 +6,7 @@ import { useReducedMotion } from "../../core/hooks/use-media";
 import { useCluster } from "../../core/scene/cluster-store";
 import { playsInRealTime } from "../../core/scene/use-query";
 import { useSlide } from "../../core/session/slide";
-import { shapeOf } from "../shared/kit/responses";
+import { shapeOf } from "../shared/kit/pod-state";
 import { keyframesOf, pathOf } from "./request-path";
 import type { Line } from "./routing";
 import { RequestsContext } from "./use-application";

@@ -7,8 +7,7 @@ import { text } from "../../../i18n/text";
 import { baseName } from "../../../../shared/text/path";
 import { Card as Box, Value } from "../shared/kit/card";
 import type { Rect } from "../shared/kit/geometry";
-import { Pod, Version } from "../shared/kit/pod";
-import { shapeOf } from "../shared/kit/responses";
+import { Pod, Version, VersionShape } from "../shared/kit/pod";
 import { fitting, widthOf } from "../shared/kit/text";
 import { useIsOnSlide } from "../shared/on-slide";
 import { Heading, Notes, placeAt, PlacedCard, useIsSelected, type Surroundings } from "./cards";
@@ -73,11 +72,7 @@ function Workload({ tier, card, layout, descriptions }: TierProps & { readonly c
         const badge = (version ?? isIsolated) && (
           <span className="application-version">
             {isIsolated && <ShieldCheck size="1em" className="flex-none" aria-hidden />}
-            {version && (
-              <span className="pod-shape">
-                <i data-shape={shapeOf(version)} />
-              </span>
-            )}
+            {version && <VersionShape version={version} />}
             {version && <Version version={version.label} isCurrent={pod.revision !== "old"} />}
           </span>
         );

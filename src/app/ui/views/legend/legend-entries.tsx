@@ -69,6 +69,14 @@ const pods = (signs: LegendMessages["signs"]): Entry[] => [
       W
     </b>,
   ],
+  [
+    signs.versions,
+    <span key="versions" className="flex gap-0.5 *:size-2.5">
+      {[0, 1, 2, 3].map((shape) => (
+        <i key={shape} data-shape={shape} />
+      ))}
+    </span>,
+  ],
   [signs.oldRevision, revision("old")],
   [signs.newRevision, revision("new")],
   [signs.restarts, <Restarts key="restarts" count={2} />],

@@ -7,7 +7,8 @@ import { useTargetReplicas } from "../../core/actions/scaling";
 import { Button } from "../../core/components/button";
 import { useCluster } from "../../core/scene/cluster-store";
 import { useBoard } from "../../core/session/board";
-import { barNotesOf, settledTextOf, type Note } from "./card-content";
+import { AutoscalerLoad, BarEnd, RolloutLine } from "./bar-parts";
+import { barNotesOf, progressNoteOf, revisionsOf, settledTextOf, type Note } from "./card-content";
 import { MilestoneRows, NOTE_LOOKS, useMilestones } from "./milestone-rows";
 import { useDismiss } from "./use-dismiss";
 import { ProgressNote, Summary, usePods, useTally } from "./workload-card";
@@ -50,6 +51,8 @@ export function BarMilestones({ workload }: { readonly workload: WorkloadView })
   const hasReason = !settled || isPending || isPointed || milestones.narrated !== undefined;
   const summary = useIsUnfolded(hasReason, isInUse && !isOpen) ? undefined : settled;
   const notes = barNotesOf(workload, pods, milestones.all);
+  const isRollout = useIsUnfolded(revisionsOf(workload, pods) !== undefined, false) && !summary;
+  const hasCause = notes.some(({ tone }) => tone);
   const label = text.ledger.expand(workload.name);
   useDismiss(isOpen, KEEPS_OPEN, (isByKey) => {
     if (isByKey && document.activeElement?.matches(".milestone")) button.current?.focus();
@@ -75,8 +78,8 @@ export function BarMilestones({ workload }: { readonly workload: WorkloadView })
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- it only observes its buttons */}
       <div
         className={isOpen ? "milestone-rows bar-dropdown" : "milestone-line"}
-        data-has-cause={notes.some(({ tone }) => tone) || undefined}
-        hidden={summary !== undefined && !isOpen}
+        data-has-cause={hasCause || workload.autoscaler !== undefined || undefined}
+        hidden={(summary !== undefined || isRollout) && !isOpen}
         onPointerEnter={() => setIsInUse(true)}
         onPointerLeave={() => setIsInUse(false)}
         onFocus={() => setIsInUse(true)}
@@ -85,11 +88,13 @@ export function BarMilestones({ workload }: { readonly workload: WorkloadView })
       >
         <MilestoneRows workload={workload} pods={pods} milestones={milestones} isLine={!isOpen} />
       </div>
-      <div className="bar-notes">
+      {isRollout && <RolloutLine workload={workload} pods={pods} />}
+      <AutoscalerLoad workload={workload} />
+      <BarEnd workload={workload} hasCause={hasCause || progressNoteOf(workload) !== undefined}>
         {notes.filter(({ tone }) => tone).map(noteElement)}
         <ProgressNote workload={workload} />
         {notes.filter(({ tone }) => !tone).map(noteElement)}
-      </div>
+      </BarEnd>
     </div>
   );
 }

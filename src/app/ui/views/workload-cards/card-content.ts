@@ -181,8 +181,8 @@ const terminatingOf = (pods: readonly PodView[]): number =>
 const TONE_ORDER = ["bad", "warn", undefined] as const;
 
 /**
- * The notes beside the bar's milestones, failures first. Adds an autoscaler's name, a rollout, and the terminating
- * pods, which no count includes.
+ * The notes beside the bar's milestones, failures first. Adds an autoscaler's name, a rollout's limits, and the
+ * terminating pods, which no count includes.
  */
 export function barNotesOf(
   workload: WorkloadView,
@@ -191,25 +191,22 @@ export function barNotesOf(
 ): readonly Note[] {
   const { ledger } = text;
   const { kind, rolling, maxTotal, minAvailable, autoscaler, want } = workload;
-  const own = milestones
-    .flatMap(({ notes }) => notes)
-    .map((note, at) =>
-      at === 0 && autoscaler && !autoscaler.isDisabled
-        ? { text: `${ledger.autoscaler}: ${note.text}` }
-        : note,
-    );
+  const all = milestones.flatMap(({ notes }) => notes);
+  // The first note of an autoscaled workload is its metric. The bar has a place of its own for the CPU.
+  const isScaled = autoscaler !== undefined && !autoscaler.isDisabled;
+  const metric = isScaled && !autoscaler.cpu ? [{ text: `${ledger.autoscaler}: ${autoscaler.targets}` }] : [];
+  const own: Note[] = [...metric, ...all.slice(isScaled ? 1 : 0)];
   const hasLimits = rolling && kind === "Deployment";
   const terminating = rolling ? 0 : terminatingOf(pods);
   const added = [
     terminating > 0 && ledger.terminating(terminating),
-    revisionsOf(workload, pods),
     hasLimits && ledger.maxTotal(maxTotal),
     hasLimits && ledger.minAvailable(minAvailable),
     kind === "DaemonSet" && (want === 0 ? ledger.noEligibleNode : ledger.perNode),
   ].flatMap((line): Note[] => (line ? [{ text: line }] : []));
-  const all = [...own, ...added];
-  return all
-    .filter((note, at) => all.findIndex((other) => other.text === note.text) === at)
+  const listed = [...own, ...added];
+  return listed
+    .filter((note, at) => listed.findIndex((other) => other.text === note.text) === at)
     .toSorted((a, b) => TONE_ORDER.indexOf(a.tone) - TONE_ORDER.indexOf(b.tone));
 }
 

@@ -9,8 +9,7 @@ import { text } from "../../../i18n/text";
 import { rolloutBlockerText } from "../../../i18n/views";
 import type { PodView, WorkloadView } from "../../../worker/protocol/protocol";
 import { openInside, placeOfEntity } from "../../core/actions/inside-actions";
-import { changeImage } from "../../core/actions/pod-actions";
-import { isScalable } from "../../core/actions/requests";
+import { changeImage } from "../../core/actions/rollout-actions";
 import { ComponentIcon } from "../../core/components/component-icon";
 import { currentLists, currentScene, sceneOf, useCluster } from "../../core/scene/cluster-store";
 import type { Entity } from "../../core/navigation/entity-mark";
@@ -154,7 +153,6 @@ export function Rollout({ workload, pods }: RowsProps): ReactNode {
         type="button"
         className="block min-h-6 max-w-full truncate hover:text-ink"
         title={text.ledger.image}
-        disabled={!isScalable(kind)}
         onClick={() => changeImage(workload)}
       >
         {text.ledger.newImage}{" "}

@@ -16,6 +16,7 @@ import { WorkloadSign } from "../shared/kit/workload-sign";
 import { useWorkloadLetter } from "../shared/workload-letters";
 import { entityMark } from "../selection/entity";
 import { useTruth } from "../shared/use-scene";
+import { ReleaseButtons } from "./bar-parts";
 import { jobSummaryOf, progressNoteOf, qualifiersOf, summaryOf } from "./card-content";
 import { MilestoneRows, NOTE_LOOKS, Rollout, useMilestones } from "./milestone-rows";
 import { Scaler } from "./scaler";
@@ -159,6 +160,9 @@ function Details({
         <MilestoneRows workload={workload} pods={pods} milestones={milestones} />
       </div>
       <Rollout workload={workload} pods={pods} />
+      <div className="px-[0.6em] pb-2 *:flex-wrap">
+        <ReleaseButtons workload={workload} width={Infinity} />
+      </div>
     </>
   );
 }

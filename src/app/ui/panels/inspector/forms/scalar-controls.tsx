@@ -56,7 +56,10 @@ export function ImageControl({
   const { images, chooseImage } = formMessages();
   const samples = Object.entries(images).map(([value, note]) => ({ value, note }));
   const choices = new Map(
-    [...samples.slice(0, 1), ...imageChoices(original), ...samples].map(({ value, note }) => [value, note]),
+    [...samples.slice(0, 1), ...imageChoices({ images: [original] }), ...samples].map(({ value, note }) => [
+      value,
+      note,
+    ]),
   );
   const trigger = (
     <Button icon label={chooseImage} data-images>

@@ -9,7 +9,7 @@ import { useBuildProgress } from "../../../core/scene/build-progress";
 import { sceneOf, useCluster, listsOf } from "../../../core/scene/cluster-store";
 import { areUsersPodsOff } from "../../../core/scene/user-services";
 import { entityMark } from "../../selection/entity";
-import { ResponseMarks } from "../../shared/kit/responses";
+import { ResponseMarks, responsesOf } from "../../shared/kit/responses";
 import { useHost, useSelected, useTruth } from "../../shared/use-scene";
 import { isManaged, isShared } from "../../../core/settings/map-details";
 import { isEndpointOff } from "./hosted-parts";
@@ -74,7 +74,7 @@ export function UsersSummary({ isOnMap = false }: { readonly isOnMap?: boolean |
       {/* On the map, the count takes the place of the name. */}
       {isOnMap && isFailing ? <span className="sr-only">{text.stage.users}</span> : text.stage.users}
       {isOnMap && isKnown && (
-        <ResponseMarks responses={results.map((isOk) => ({ isOk }))} columns={RESPONSE_COLUMNS} size={0.53} />
+        <ResponseMarks responses={responsesOf(traffic)} columns={RESPONSE_COLUMNS} size={0.53} />
       )}
       <b
         className={isFailing ? "text-bad" : ""}

@@ -6,7 +6,8 @@ export interface CanvasPalette {
   readonly card: string;
   readonly text: string;
   readonly line: string;
-  readonly ok: string;
+  /** By the shape of a version. */
+  readonly versions: readonly string[];
   readonly bad: string;
 }
 
@@ -19,7 +20,7 @@ export function canvasPaletteOf(element: Element): CanvasPalette {
     card: read("--card"),
     text: read("--ink"),
     line: read("--line2"),
-    ok: read("--ready"),
+    versions: ["--ready", "--version-1", "--version-2", "--version-3"].map(read),
     bad: read("--bad-text"),
   };
 }
@@ -31,9 +32,24 @@ function disc(ctx: Context, x: number, y: number, r: number): void {
   ctx.arc(x, y, r, 0, Math.PI * 2);
 }
 
-export function drawDot(ctx: Context, x: number, y: number, r: number, palette: CanvasPalette): void {
-  disc(ctx, x, y, r * 0.8);
-  ctx.fillStyle = palette.ok;
+/** The corners of the versions' shapes after the circle, as in `version.css`: a diamond, a square and a triangle. */
+const POLYGONS = [undefined, [4, 0], [4, 0.5], [3, 0]] as const;
+
+export function drawRequest(
+  ctx: Context,
+  [x, y]: Point,
+  r: number,
+  shape: number,
+  palette: CanvasPalette,
+): void {
+  const [corners = 0, turn = 0] = POLYGONS[shape] ?? [];
+  if (corners === 0) disc(ctx, x, y, r * 0.8);
+  else ctx.beginPath();
+  for (let corner = 0; corner < corners; corner++) {
+    const angle = (2 * Math.PI * (corner + turn)) / corners;
+    ctx.lineTo(x + r * Math.sin(angle), y - r * Math.cos(angle));
+  }
+  ctx.fillStyle = palette.versions[shape] ?? "";
   ctx.fill();
 }
 

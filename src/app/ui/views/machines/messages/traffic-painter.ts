@@ -1,13 +1,14 @@
 /** Paints the users' successful requests, lost calls and blocked connections onto the canvas. Independent of React. */
 import type { MessageView } from "../../../../worker/protocol/protocol";
 import type { Point } from "../../shared/kit/geometry";
+import { shapeOf } from "../../shared/kit/pod-state";
 import { podsOn } from "../../shared/use-scene";
 import { textSizeOf } from "../layout/card-plans";
 import type { Route, Router, StageGeometry } from "../wires/routes";
 import { createRouter, pointAlongRoute } from "../wires/routes";
 import { boundsOf, CroppedCanvas } from "./cropped-canvas";
 import type { CanvasPalette } from "./draw";
-import { canvasPaletteOf, drawCross, drawDot, drawLabel, drawNoEntry } from "./draw";
+import { canvasPaletteOf, drawCross, drawLabel, drawNoEntry, drawRequest } from "./draw";
 import { markOf, type MarkKind } from "./traffic-marks";
 
 interface PainterOptions {
@@ -22,6 +23,8 @@ interface Mark {
   readonly message: MessageView;
   /** Wall time (ms). */
   readonly start: number;
+  /** That of the version of the pod that responded. */
+  readonly shape: number;
 }
 
 /** A few requests stand for all. Their speed is in stage pixels per millisecond. */
@@ -90,7 +93,9 @@ export class TrafficPainter {
         if (this.#options.still || now - this.#lastRequestAt < REQUEST.intervalMs) continue;
         this.#lastRequestAt = now;
       }
-      this.#marks.set(key, { kind, message, start: now });
+      const [machine = "", name] = message.from.split("/");
+      const shape = shapeOf(podsOn(machine).find((pod) => pod.name === name)?.version);
+      this.#marks.set(key, { kind, message, shape, start: now });
     }
   }
 
@@ -121,9 +126,9 @@ export class TrafficPainter {
     const routes = shown.map(({ route }) => route);
     const to = this.#surface.begin(hasLabels ? undefined : boundsOf(routes, camera, 2 * radius), now);
     if (!to) return;
-    for (const { kind, route, age } of shown) {
+    for (const { kind, route, age, shape } of shown) {
       // The route is that of the response.
-      if (kind === "request") drawDot(to, ...this.#at(route, 1 - age), radius, this.#ink);
+      if (kind === "request") drawRequest(to, this.#at(route, 1 - age), radius, shape, this.#ink);
       else if (kind === "lost") drawCross(to, ...this.#at(route, LOST_AT), radius, this.#ink);
     }
     // Requests pass behind the names of the Services, the users and the load balancer.

@@ -1,5 +1,5 @@
 /** Maps a pod's state to its outline, its fill and its word, which are the same in every picture. */
-import type { PodView } from "../../../../../scene/model/pods";
+import type { PodView, Version } from "../../../../../scene/model/pods";
 import { text } from "../../../../i18n/text";
 import { podProblemText } from "../../../../i18n/views";
 import { entityMark } from "../../../core/navigation/entity-mark";
@@ -94,20 +94,32 @@ export function podTitle(pod: PodView, truth: boolean): string {
   return [`${pod.namespace}/${pod.name}: ${word}${ready}${restarts}${revision}`, ...notes].join(". ");
 }
 
-export function podAttributes(
-  pod: PodView,
-  truth: boolean,
-): Readonly<Record<string, string | boolean | undefined>> {
+type Attributes = Readonly<Record<string, string | number | boolean | undefined>>;
+
+/** The stylesheet has this many shapes, each with its own color. */
+const SHAPES = 4;
+
+export const shapeOf = (version: Version | undefined): number => (version?.rank ?? 0) % SHAPES;
+
+/** The attributes by which the stylesheet draws a pod. */
+export const podLookAttributes = (pod: PodView, truth: boolean): Attributes => ({
+  "data-ghost": isGhost(pod, truth) || undefined,
+  "data-look": pod.look,
+  "data-fill": fillOf(pod, truth),
+  "data-pod-shape": pod.version && shapeOf(pod.version),
+});
+
+export function podAttributes(pod: PodView, truth: boolean): Attributes {
   return {
+    ...podLookAttributes(pod, truth),
+    "data-pod-version": pod.tag,
     "data-entity": entityMark("pod", pod.uid),
     "data-pod": `${pod.namespace}/${pod.name}`,
     "data-believed": pod.recorded ? pod.status : "",
     "data-actual": pod.actual,
-    "data-ghost": isGhost(pod, truth) || undefined,
-    "data-look": pod.look,
-    "data-fill": fillOf(pod, truth),
     "data-recorded": pod.recorded,
     "data-revision": pod.revision,
+    "data-by-version": pod.isRevisionInVersion,
     "data-stands-in": pod.standsIn,
     "data-not-simulated": pod.notSimulated,
     title: podTitle(pod, truth),

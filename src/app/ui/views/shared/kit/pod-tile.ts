@@ -105,7 +105,8 @@ type Candidate = readonly [kind: Kind, text: string, width: number];
 /** The parts that the pod has, from the most important on, each with the least width that it needs. */
 function candidatesOf(pod: PodView, width: number, lines: number, options: TileOptions): Candidate[] {
   const { truth, sign, isSquare } = options;
-  const { tag = "", shortName, readyContainers: count, restarts } = pod;
+  const { shortName, readyContainers: count, restarts } = pod;
+  const tag = pod.version?.label ?? pod.tag ?? "";
   const [look, isReady] = [lookOf(pod, truth), isFilled(pod, truth)];
   // In a single line, only an error's word comes before the name.
   const isWorded = !isReady && !isSquare && (lines > 1 || look === "crash");
@@ -114,7 +115,8 @@ function candidatesOf(pod: PodView, width: number, lines: number, options: TileO
   const backoff = isSquare ? undefined : nextBackoff(pod, truth);
   const retry = backoff ? retryText(backoff) : "";
   const ready = count && look !== "believed" && !isSquare ? `${count.ready}/${count.total}` : "";
-  const revision = pod.revision && !isSquare ? text.revisions.short[pod.revision] : "";
+  const revision =
+    pod.revision && !pod.isRevisionInVersion && !isSquare ? text.revisions.short[pod.revision] : "";
   const letters = Math.min(shortName.length, lines > 1 ? MIN_LETTERS.name : width / TILE.letter);
   const leastTag = isSquare || tag.length <= MIN_LETTERS.tag ? tag : `${tag.slice(0, MIN_LETTERS.tag - 1)}…`;
   const isIconFirst = !isReady && !word;
@@ -176,8 +178,9 @@ export function tileOf(pod: PodView, { w, h }: Size, options: TileOptions): Tile
     (rows.length + LARGE - 1) * TILE.row <= height &&
     row.every(([kind]) => kind !== "name") &&
     row.reduce((sum, [kind, , least]) => sum + least * (kind === "tag" ? LARGE : 1) + TILE.gap, 0) <= width;
-  // A ready pod's icon gives way to a large tag.
-  const lean = isFilled(pod, options.truth) ? first.filter(([kind]) => kind !== "icon") : first;
+  // A ready pod's icon gives way to a large tag, unless it is the shape of a version.
+  const lean =
+    isFilled(pod, options.truth) && !pod.version ? first.filter(([kind]) => kind !== "icon") : first;
   const large = [first, lean].find(fitsLarge);
   return {
     rows: [large ?? first, ...others].map((row) => row.map(([kind, words]) => [kind, words])),

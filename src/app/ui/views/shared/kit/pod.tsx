@@ -22,6 +22,7 @@ import {
   podStatusLabel,
   podTitle,
   podWordings,
+  shapeOf,
 } from "./pod-state";
 import { condensing, tileOf, wordWidth, type TilePart } from "./pod-tile";
 import { Name } from "./text";
@@ -40,6 +41,10 @@ export function Version({
     </b>
   );
 }
+
+export const VersionShape = ({ version }: Pick<PodView, "version">): ReactNode => (
+  <i className="pod-shape" data-shape={shapeOf(version)} />
+);
 
 /**
  * A pod's density.
@@ -113,7 +118,8 @@ function TileFace({ pod, level, size, truth, sign }: FaceProps & { readonly size
   const { rows, isTagLarge } = tileOf(pod, size, { truth, sign, isSquare, keepsSuffix, showsNamespace });
   const shown = new Map(rows.flat());
   const draw = ([kind, words]: TilePart): ReactNode => {
-    if (kind === "icon") return isFilled(pod, truth) ? <Box /> : <PodStateIcon look={lookOf(pod, truth)} />;
+    if (kind === "icon" && !isFilled(pod, truth)) return <PodStateIcon look={lookOf(pod, truth)} />;
+    if (kind === "icon") return pod.version ? <VersionShape version={pod.version} /> : <Box />;
     if (kind === "sign") return <WorkloadSign sign={words} />;
     if (kind === "restarts") return <Restarts count={pod.restarts} />;
     if (kind === "retry") return <Retry pod={pod} truth={truth} />;
@@ -136,10 +142,13 @@ function TileFace({ pod, level, size, truth, sign }: FaceProps & { readonly size
           ))}
         </span>
       ))}
-      {pod.revision === "new" && !shown.has("revision") && <i className="pod-corner" />}
+      {pod.revision === "new" && !pod.isRevisionInVersion && !shown.has("revision") && (
+        <i className="pod-corner" />
+      )}
       <Unshown
         facts={[
           shown.get("name") !== pod.shortName && pod.shortName,
+          !shown.has("tag") && pod.version?.label,
           !shown.has("word") && podStatusLabel(pod, truth),
           pod.revision && text.revisions.long[pod.revision],
         ]}
@@ -164,8 +173,8 @@ function Face(props: FaceProps): ReactNode {
     return (
       <>
         {level === "dot" ? isAbnormal(pod, truth) && icon : isReady ? letter : icon}
-        {revision === "new" && <i className="pod-corner" />}
-        <Unshown facts={[pod.shortName, state, long]} />
+        {revision === "new" && !pod.isRevisionInVersion && <i className="pod-corner" />}
+        <Unshown facts={[pod.shortName, pod.version?.label, state, long]} />
       </>
     );
   // The icon repeats the state, so it gives way to a long word.

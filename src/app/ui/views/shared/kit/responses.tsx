@@ -1,19 +1,24 @@
 /** The users' last responses: a mark for each, in the shape of the version that served it, or a cross. */
 import type { ReactNode } from "react";
 import { text } from "../../../../i18n/text";
-import type { UserResponse, Version } from "../../../../../scene/application/types";
+import type { UserResponse } from "../../../../../scene/application/types";
+import type { TrafficView } from "../../../../../scene/model/health";
+import type { Version } from "../../../../../scene/model/pods";
 import { styleVars } from "../../../core/components/style-vars";
+import { shapeOf } from "./pod-state";
 import "./responses.css";
-
-/** The stylesheet has this many shapes, each with its own colour. */
-const SHAPES = 3;
-
-export const shapeOf = (version: Version | undefined): number => (version?.rank ?? 0) % SHAPES;
 
 type Response = Pick<UserResponse, "isOk"> & Partial<UserResponse>;
 
 interface Props {
   readonly responses: readonly Response[];
+}
+
+/** The users' last responses in a scene. */
+export function responsesOf(traffic: TrafficView | undefined): Response[] {
+  const { responses = [], servedBy = [] } = traffic ?? {};
+  let served = 0;
+  return responses.map((isOk) => ({ isOk, version: isOk ? servedBy[served++] : undefined }));
 }
 
 const failuresOf = (responses: readonly Response[]): number => responses.filter(({ isOk }) => !isOk).length;

@@ -1,0 +1,42 @@
+/** The parts of the workload bar that follow its milestones. Those of releases load after the first picture. */
+import { useRef, type ReactNode } from "react";
+import { text } from "../../../i18n/text";
+import type { WorkloadView } from "../../../worker/protocol/protocol";
+import { optionalPart } from "../../core/components/preloadable";
+import { useSizeInEm } from "../../core/hooks/use-size";
+
+export const ReleaseButtons = optionalPart(async () => (await import("./release-buttons")).ReleaseButtons);
+export const RolloutLine = optionalPart(async () => (await import("./release-buttons")).RolloutLine);
+
+/** The measured CPU usage, against the autoscaler's target. */
+export function AutoscalerLoad({ workload: { autoscaler } }: { readonly workload: WorkloadView }): ReactNode {
+  if (!autoscaler?.cpu || autoscaler.isDisabled) return null;
+  const { usage, target } = autoscaler.cpu;
+  return (
+    <span className="flex-none px-[0.2em] text-mut" data-cpu-usage={usage ?? ""}>
+      CPU <b className={(usage ?? 0) > target ? "text-gold" : "text-ink"}>{text.release.usage(usage)}</b>{" "}
+      {text.release.target(target)}
+    </span>
+  );
+}
+
+/** The width that the buttons leave to a failure's note, in em. */
+const CAUSE_WIDTH = 15;
+
+interface BarEndProps {
+  readonly workload: WorkloadView;
+  readonly hasCause: boolean;
+  /** The notes. */
+  readonly children: ReactNode;
+}
+
+export function BarEnd({ workload, hasCause, children }: BarEndProps): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSizeInEm(box);
+  return (
+    <div ref={box} className="flex min-w-0 flex-1 items-center justify-end gap-[0.3em]">
+      <div className="bar-notes flex-1">{children}</div>
+      {size && <ReleaseButtons workload={workload} width={size.width - (hasCause ? CAUSE_WIDTH : 0.5)} />}
+    </div>
+  );
+}
