@@ -66,3 +66,19 @@ test("the page and a figure explain a contradictory controlPlane", async ({ page
     await expect(page.getByText("needs a cloud provider").first()).toBeVisible();
   }
 });
+
+test("a new cluster has the preStop sleep, unlike a lesson's and a figure's", async ({ page }) => {
+  const workload = (): Promise<unknown> =>
+    page
+      .evaluate(async () => (await window.kubarium.history()).history.config.workload)
+      .catch(() => "starting");
+  await open(page);
+  expect(await workload()).toBe("web-graceful");
+  await open(page, "/?figure&masters=1&workers=1");
+  expect(await workload()).toBe("web");
+  await open(page, "/?lesson=01-want-three-have-three");
+  expect(await workload()).toBe("web");
+  await chooseFromMenu(page, "cluster", "New cluster");
+  await page.getByRole("dialog").getByLabel("Workers").press("Enter");
+  await expect.poll(workload).toBe("web-graceful");
+});

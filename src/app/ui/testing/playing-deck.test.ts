@@ -75,7 +75,8 @@ beforeAll(async () => {
   await startSession({ ...DEFAULT_CONFIG, masters: 1, workers: 2, traffic: 0 });
   await pause();
   await scale(2);
-  await runToTime((time = now() + 5e6));
+  // The deleted pod outlasts its preStop sleep of 5 s.
+  await runToTime((time = now() + 10e6));
   await run({ type: "stop-component", host: "master-1", component: "kube-scheduler" });
   await runToTime(now() + 25e6);
   await scale(3);
