@@ -17,7 +17,7 @@ import { listenForDrops } from "./app/ui/core/persistence/drops";
 import { isFigure } from "./app/ui/core/navigation/address";
 import { claimClients, joinBridge } from "./app/ui/core/session/bridge";
 import { awaitConsole, followsClass } from "./app/ui/core/session/classes";
-import { deferWorkerUntil } from "./app/ui/core/session/worker-connection";
+import { deferWorkerUntil, loadWithWorker } from "./app/ui/core/session/worker-connection";
 import { trackWork } from "./app/ui/core/scheduling/pending-work";
 import { pageLocation } from "./app/ui/core/navigation/page-source";
 import "./app/ui/pages/main.css";
@@ -25,6 +25,7 @@ import "./app/ui/pages/main.css";
 window.kubarium = automation;
 explainLoadErrors(reportMissingPart);
 tolerateTranslation();
+loadWithWorker(() => import("./app/i18n/provide-captions"));
 const params: AddressParams = new URLSearchParams(pageLocation().search);
 const isConsole = params.has("console");
 /** Consoles and student pages follow another page's cluster, and start without their own. */

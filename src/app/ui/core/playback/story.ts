@@ -1,6 +1,7 @@
 /** The track of an action's story: its beats, as far as they have been played. */
 import { createStore } from "zustand/vanilla";
-import { formatCaption, formatCaptionLine, type CaptionText } from "../../../i18n/captions";
+import type { CaptionText } from "../../../i18n/captions";
+import { lazyCaptions } from "../../../i18n/lazy-captions";
 import { withShortNames } from "../../../i18n/short-names";
 import type { CaptionView, MarkView } from "../../../worker/protocol/protocol";
 import { beatStepped, currentScene, sceneOf, useCluster, type ClusterState } from "../scene/cluster-store";
@@ -17,11 +18,14 @@ export function shortCaption({ subject, sentence, more }: CaptionText): CaptionT
 }
 
 export const captionTextOf = (caption: CaptionView): CaptionText =>
-  shortCaption(formatCaption(disclosedCaption(caption)));
+  shortCaption(lazyCaptions.get().formatCaption(disclosedCaption(caption)));
 /** The caption's row shows only this. */
 export const captionLineOf = (caption: CaptionView): CaptionText =>
-  shortCaption(formatCaptionLine(disclosedCaption(caption)));
-export const stepOfBeat = (beat: CaptionView): Step => ({ caption: formatCaption(beat), at: beat.at });
+  shortCaption(lazyCaptions.get().formatCaptionLine(disclosedCaption(caption)));
+export const stepOfBeat = (beat: CaptionView): Step => ({
+  caption: lazyCaptions.get().formatCaption(beat),
+  at: beat.at,
+});
 
 interface Story extends Pick<Track, "index" | "isOpen"> {
   readonly action: MarkView | undefined;

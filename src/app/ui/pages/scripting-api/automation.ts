@@ -22,7 +22,8 @@ import {
   returnToPresent,
   toggleRecordingPlayback,
 } from "../../core/playback/time-navigation";
-import { toPublicScene, type PublicScene } from "../../../i18n/public-scene";
+import { lazyCaptions } from "../../../i18n/lazy-captions";
+import type { PublicScene } from "../../../i18n/public-scene";
 import type { OneFileContent } from "../../../../shared/contracts/one-file";
 import type { FilesApi } from "../../panels/files/api";
 import type { DeckApi } from "../../teach/deck/commands";
@@ -123,7 +124,7 @@ const FRAME_TIMEOUT_MS = 3000;
 function scene(): PublicScene {
   const current = currentScene();
   if (!current) throw new Error("no cluster is on the stage yet: await kubarium.ready");
-  return toPublicScene(current);
+  return lazyCaptions.get().toPublicScene(current);
 }
 
 /** Waits until the store, which updates per frame, has reached this time. */

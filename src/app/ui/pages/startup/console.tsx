@@ -1,4 +1,5 @@
 /** Starts the teacher's console with the views that its preview draws. */
+import "../../../i18n/provide-captions";
 import type { ReactNode } from "react";
 import { Caption } from "../../views/caption/caption";
 import { SlideScreen } from "../../views/current-view/current-view";
