@@ -1,4 +1,5 @@
 /** The student's page: the teacher's cluster in real time, with the lesson beside it. */
+import "../../../i18n/provide-captions";
 import { lazy, type ReactNode } from "react";
 import { Loading } from "../../core/components/loading";
 import { useAdmission } from "../../teach/classroom/admission";

@@ -1,5 +1,4 @@
 /** Keeps one cluster in sync across pages: the leader publishes its history, and followers replay it. */
-import "../../../i18n/provide-captions";
 import { create } from "zustand";
 import type { ClassEntry, ClusterEntry, Projection } from "../../../class/entry";
 import { LOG_FORMAT, RECORDING_LIMITS } from "../../../class/entry";
