@@ -83,15 +83,13 @@ test("a failure's cause and both counts fit one line of a projector, in German t
   await open(page, "/?present=1&lang=de");
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
   await runFor(page, 9);
-  const parts = page.locator("[data-milestone], .bar-notes > *");
+  const parts = page.locator("[data-milestone]:visible, .bar-notes > *, [data-action=release]");
   await expect(parts).toHaveText([
-    "3 gewünscht",
-    "3 erstellt",
-    "3 eingeplant",
     "2 laufend",
     "3 bereit",
     "worker-1 ist ausgefallen",
     "Nur 2 antworten",
+    "2.0 ausrollen",
   ]);
   for (const part of await parts.all()) await expect(part).toBeInViewport({ ratio: 0.99 });
   expect((await page.locator(".workload-bar").boundingBox())?.height).toBeLessThanOrEqual(52);

@@ -52,7 +52,7 @@ export function BarMilestones({ workload }: { readonly workload: WorkloadView })
   const summary = useIsUnfolded(hasReason, isInUse && !isOpen) ? undefined : settled;
   const notes = barNotesOf(workload, pods, milestones.all);
   const isRollout = useIsUnfolded(revisionsOf(workload, pods) !== undefined, false) && !summary;
-  const hasCause = notes.some(({ tone }) => tone);
+  const causes = notes.filter(({ tone }) => tone);
   const label = text.ledger.expand(workload.name);
   useDismiss(isOpen, KEEPS_OPEN, (isByKey) => {
     if (isByKey && document.activeElement?.matches(".milestone")) button.current?.focus();
@@ -78,7 +78,7 @@ export function BarMilestones({ workload }: { readonly workload: WorkloadView })
       {/* oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- it only observes its buttons */}
       <div
         className={isOpen ? "milestone-rows bar-dropdown" : "milestone-line"}
-        data-has-cause={hasCause || workload.autoscaler !== undefined || undefined}
+        data-has-cause={causes.length > 0 || workload.autoscaler !== undefined || undefined}
         hidden={(summary !== undefined || isRollout) && !isOpen}
         onPointerEnter={() => setIsInUse(true)}
         onPointerLeave={() => setIsInUse(false)}
@@ -90,8 +90,11 @@ export function BarMilestones({ workload }: { readonly workload: WorkloadView })
       </div>
       {isRollout && <RolloutLine workload={workload} pods={pods} />}
       <AutoscalerLoad workload={workload} />
-      <BarEnd workload={workload} hasCause={hasCause || progressNoteOf(workload) !== undefined}>
-        {notes.filter(({ tone }) => tone).map(noteElement)}
+      <BarEnd
+        workload={workload}
+        causes={[...causes, progressNoteOf(workload)].flatMap((note) => note?.text ?? [])}
+      >
+        {causes.map(noteElement)}
         <ProgressNote workload={workload} />
         {notes.filter(({ tone }) => !tone).map(noteElement)}
       </BarEnd>

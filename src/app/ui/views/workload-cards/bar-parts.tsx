@@ -4,6 +4,7 @@ import { text } from "../../../i18n/text";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
 import { optionalPart } from "../../core/components/preloadable";
 import { useSizeInEm } from "../../core/hooks/use-size";
+import { widthOf } from "../shared/kit/text";
 
 export const ReleaseButtons = optionalPart(async () => (await import("./release-buttons")).ReleaseButtons);
 export const RolloutLine = optionalPart(async () => (await import("./release-buttons")).RolloutLine);
@@ -20,23 +21,25 @@ export function AutoscalerLoad({ workload: { autoscaler } }: { readonly workload
   );
 }
 
-/** The width that the buttons leave to a failure's note, in em. */
-const CAUSE_WIDTH = 15;
+/** The factor for bold text, and the gap after a note in em. */
+const [BOLD, GAP] = [1.08, 0.6];
 
 interface BarEndProps {
   readonly workload: WorkloadView;
-  readonly hasCause: boolean;
+  /** The texts of those notes that the buttons must leave room for. */
+  readonly causes: readonly string[];
   /** The notes. */
   readonly children: ReactNode;
 }
 
-export function BarEnd({ workload, hasCause, children }: BarEndProps): ReactNode {
+export function BarEnd({ workload, causes, children }: BarEndProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const size = useSizeInEm(box);
+  const reserved = causes.reduce((sum, cause) => sum + BOLD * widthOf(cause) + GAP, GAP);
   return (
     <div ref={box} className="flex min-w-0 flex-1 items-center justify-end gap-[0.3em]">
       <div className="bar-notes flex-1">{children}</div>
-      {size && <ReleaseButtons workload={workload} width={size.width - (hasCause ? CAUSE_WIDTH : 0.5)} />}
+      {size && <ReleaseButtons workload={workload} width={size.width - reserved} />}
     </div>
   );
 }
