@@ -156,13 +156,13 @@ function Details({
   const milestones = useMilestones({ workload, pods }, tally, pending);
   return (
     <>
+      <div className="px-[0.6em] pb-2 *:flex-wrap">
+        <ReleaseButtons workload={workload} width={Infinity} />
+      </div>
       <div className="milestone-rows">
         <MilestoneRows workload={workload} pods={pods} milestones={milestones} />
       </div>
       <Rollout workload={workload} pods={pods} />
-      <div className="px-[0.6em] pb-2 *:flex-wrap">
-        <ReleaseButtons workload={workload} width={Infinity} />
-      </div>
     </>
   );
 }
