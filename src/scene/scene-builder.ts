@@ -180,7 +180,7 @@ export class SceneBuilder {
 
   /** True if a problem may need a beat. */
   get hasProblems(): boolean {
-    return Boolean(this.#checkedProblems?.length || this.#seen?.problems.length);
+    return Boolean(this.#checkedProblems?.length || this.#seen?.problems.length || this.beats.followsRollout);
   }
 
   /** The expected changes, as of the latest frame. Lessons and slides leave out the timers of workloads. */
@@ -201,7 +201,7 @@ export class SceneBuilder {
     const outlook = isActive ? withStartStop(usual, cluster, this.#health, this.#startStop) : usual;
     const willClose =
       !outlook.unsettled && this.beats.quietTime < 2 * QUIET_TIME && this.beats.closingBeat(this.#seen);
-    const expected = willClose ? { ...outlook, unsettled: true } : outlook;
+    const expected = willClose || this.beats.awaitsEnding ? { ...outlook, unsettled: true } : outlook;
     if (!withWorkloadTimers || this.#overview?.health.writes !== "ok") return expected;
     this.#waits ??= lazyWaits.ifLoaded?.(cluster);
     return this.#waits?.addTo(expected, pods, workloads, this.beats.quietTime) ?? expected;
@@ -299,10 +299,9 @@ export class SceneBuilder {
     const { now } = this.#cluster.kernel;
     const beats = blockageBeats(seen.problems, this.#checkedProblems ?? seen.problems);
     this.#checkedProblems = seen.problems;
-    const closing =
-      !this.beats.isCollecting && this.beats.quietTime >= QUIET_TIME && this.beats.closingBeat(this.#seen);
-    for (const beat of closing ? [closing, ...beats] : beats)
-      this.#narrator.add(this.#withoutFact(beat, now, 0));
+    const failures = userFailuresOf(this.#cluster);
+    for (const beat of [...this.beats.concludingBeats(seen, this.drawn ? [] : this.#captions), ...beats])
+      this.#narrator.add(failures.withLostRequests(this.#withoutFact(beat, now, 0), now));
     this.#narrator.reconcile(seen, now);
   }
 
@@ -446,7 +445,7 @@ export class SceneBuilder {
 
   #emit(news: readonly CaptionView[]): void {
     for (const caption of news)
-      if (this.narratesSystemPods || !caption.background) this.#narrator.add(caption, this.drawn);
+      if (this.narratesSystemPods || !caption.background) this.beats.add(caption, this.drawn);
     this.#unsentCaptions.push(...news);
     this.#captions = [...this.#captions, ...news].slice(-MAX_CAPTIONS);
   }

@@ -11,10 +11,12 @@ export interface CauseMessages {
   readonly mount: (object: string) => string;
   readonly lostRequests: (count: number) => string;
   readonly remaining: (problem: Problem) => string;
+  readonly stuck: (values: CaptionMessages["rollout-stuck"]) => string;
+  readonly rolloutFailures: (values: CaptionMessages["deployments-done"]) => string;
 }
 
 /** These leave the old pods in place. */
-const HELD_UPDATES: ReadonlySet<ImageUpdate | undefined> = new Set([
+export const HELD_UPDATES: ReadonlySet<ImageUpdate | undefined> = new Set([
   "paused",
   "on-delete",
   "partition",
@@ -61,7 +63,7 @@ function isDetailCause({ key, values }: CaptionMessage): boolean {
       return values.isBare === true;
     case "deployment-image":
     case "workload-updated":
-      return HELD_UPDATES.has(values.update);
+      return HELD_UPDATES.has(values.update) || values.hook !== undefined;
     case "master-procedure":
       return values.outcome === "failed" && !values.lacksQuorum;
     case "you-started":
@@ -80,6 +82,8 @@ function shortCause({ key, values }: CaptionMessage, words: CauseMessages): stri
       return values.isFault && words.bug;
     case "drain-blocked":
       return words.budget(values);
+    case "rollout-stuck":
+      return words.stuck(values);
     case "pods-rejected":
       return `${values.reason}.`;
     case "pods-waiting":
@@ -91,7 +95,7 @@ function shortCause({ key, values }: CaptionMessage, words: CauseMessages): stri
     case "workloads-settled": {
       const { lostRequests, remaining } = values;
       return joinSentences(
-        lostRequests && words.lostRequests(lostRequests.count),
+        words.rolloutFailures(values) || (lostRequests && words.lostRequests(lostRequests.count)),
         // The story began with that failure, and the machine still shows it.
         remaining && remaining.key !== "node-down" && words.remaining(remaining),
       );

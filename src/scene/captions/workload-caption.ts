@@ -86,10 +86,14 @@ export function workloadChange(change: ObjectFact): Sentence | undefined {
   return templateChange(prev, next) ?? makeSentence("workload-paused", values, 2, [objectIdOf(next)]);
 }
 
-/** A ReplicaSet is scaled for a rollout if its Deployment's replicas have not changed. */
+/**
+ * A ReplicaSet is scaled for a rollout if its Deployment's replicas have not changed. If it shrinks to that number, the
+ * controller only reverts somebody else's change.
+ */
 function rolloutOf(prev: Workload | undefined, next: Workload): { readonly rolloutTo: number } | undefined {
   const [before, after] = [prev, next].map((set) => set?.metadata.annotations?.[DESIRED_REPLICAS]);
-  return after !== undefined && before === after ? { rolloutTo: Number(after) } : undefined;
+  const isReverted = wantOf(next) === Number(after) && Number(prev && wantOf(prev)) > Number(after);
+  return after !== undefined && before === after && !isReverted ? { rolloutTo: Number(after) } : undefined;
 }
 
 /** Captions a creation, or a change of the desired number of pods. */

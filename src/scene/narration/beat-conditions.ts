@@ -235,6 +235,8 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
   "deployment-made": ({ want }, seen, about) => workload(seen, about)?.want === want,
   "deployment-scaled": ({ want }, seen, about) => workload(seen, about)?.want === want,
   "deployment-image": ({ images }, seen, about) => workload(seen, about)?.images.join(", ") === images,
+  "rollout-step": always,
+  "rollout-stuck": always,
   "deployments-done": areSettled,
   "workloads-settled": areSettled,
   "deployment-gone": (_, seen, about) => workload(seen, about) === undefined,

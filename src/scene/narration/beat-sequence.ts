@@ -1,4 +1,5 @@
 import type { Cluster } from "../../cluster/cluster";
+import type { DrawnParts } from "../../shared/contracts/views";
 import { deepEqual } from "../../shared/data/deep-equal";
 import type { Sentence } from "../captions/sentence";
 import type { CaptionView } from "../model/captions";
@@ -9,9 +10,14 @@ import { MAX_FACT_AGE } from "./caption-causes";
 import { Condenser, mergeSteps, type ShownKinds } from "./condenser";
 import { flightsOf } from "../flights/flights";
 import { isEnding } from "./pending-beats";
-import { closingBeat } from "./problem-beats";
+import { closingBeat, QUIET_TIME } from "./problem-beats";
 import { describesState, reconcileBeat } from "./reconcile-beat";
 import { userFailuresOf } from "./user-failures";
+import { lazyRollouts } from "../rollouts/lazy-rollouts";
+import type { Rollouts } from "../rollouts/rollouts";
+
+/** The number of pods whose steps a condensed story has. Any other story has those of one. */
+const MAX_PODS = { default: 4, rollout: 12 };
 
 /** Puts the narrator's beats on the stage, one at a time, and keeps the shown one true. */
 export class BeatSequence {
@@ -30,6 +36,11 @@ export class BeatSequence {
   #skipsFalseBeat = false;
 
   #condenser: Condenser | undefined;
+  /** Set in free play, unless the user steps through it. */
+  #shown: ShownKinds | undefined;
+  /** False at a fixed speed, which shows only the newest beat. */
+  #condenses = false;
+  #rollouts: Rollouts | undefined;
   #seen: VisibleState | undefined;
 
   constructor(cluster: Cluster, narrator: Narrator) {
@@ -53,10 +64,38 @@ export class BeatSequence {
   }
 
   /** @param shown set in free play, which has shorter stories */
-  condense(shown: ShownKinds | undefined): void {
+  condense(shown: ShownKinds | undefined, isQueued: boolean): void {
     // It keeps the kind of its story through a pause.
     this.#condenser ??= shown && new Condenser(shown);
-    this.#narrator.repeatsSteps = shown !== undefined;
+    this.#shown = shown;
+    this.#condenses = isQueued && shown !== undefined;
+  }
+
+  /** Offers a caption to the narrator, unless a rollout's own beat says the same. */
+  add(caption: CaptionView, drawn?: DrawnParts): void {
+    const rollouts = this.#rollouts;
+    this.#narrator.maxPods = this.#condenses ? MAX_PODS[rollouts?.isActive ? "rollout" : "default"] : 1;
+    if (!rollouts?.replaces(caption)) this.#narrator.add(caption, drawn);
+  }
+
+  /**
+   * The beats that close a story or report on a rollout. Call with each frame that selects beats.
+   * @param captions the story so far; empty in a view that needs each controller's own beats
+   */
+  concludingBeats(seen: VisibleState, captions: readonly CaptionView[]): Sentence[] {
+    const closing = !this.isCollecting && this.quietTime >= QUIET_TIME ? this.closingBeat(seen) : undefined;
+    if (this.#shown)
+      (this.#rollouts ??= lazyRollouts.ifLoaded?.rollouts(this.#cluster))?.begin(seen, captions);
+    return this.#rollouts?.beatsIn(seen, closing) ?? (closing ? [closing] : []);
+  }
+
+  get followsRollout(): boolean {
+    return this.#rollouts?.isActive === true;
+  }
+
+  /** True if a rollout's closing beat is about to come. */
+  get awaitsEnding(): boolean {
+    return this.#rollouts?.isEnding === true;
   }
 
   onUserAction(): void {
@@ -110,11 +149,19 @@ export class BeatSequence {
   /** Prepares a beat for the stage. In free play, it may take the next one out of the queue. */
   #paced(selected: CaptionView): CaptionView {
     const beat = this.#withFlights(selected);
-    if (!this.#condenser || !this.#narrator.repeatsSteps) return beat;
+    if (!this.#condenser || !this.#shown || !this.#condenses) return beat;
+    const step = this.#rollouts?.stepFrom(beat, (test) => this.#takeIf(test), this.#shown);
+    if (step) return step;
     const then = this.hasQueuedBeat ? this.#narrator.upcoming[0] : undefined;
     const merged = then && mergeSteps(beat, this.#withFlights(then));
     if (merged) this.#narrator.next();
     return this.#condenser.pace(merged ?? beat, this.#narrator.upcoming[0], this.#seen);
+  }
+
+  /** Takes the next beat out of the queue if it passes the test. */
+  #takeIf(test: (beat: CaptionView) => boolean): CaptionView | undefined {
+    const [then] = this.hasQueuedBeat ? this.#narrator.upcoming : [];
+    return then && test(then) ? this.#withFlights(this.#narrator.next() ?? then) : undefined;
   }
 
   /** Drops the beats that wait, and shows the newest of them. @returns whether there was one */
@@ -166,7 +213,8 @@ export class BeatSequence {
     if (beat === null || this.#cluster.kernel.now === this.#beatSince || !describesState(beat)) return;
     if (this.hasQueuedBeat) return;
     const counted = userFailuresOf(this.#cluster).withLostRequests(beat, this.#cluster.kernel.now);
-    const now = reconcileBeat(counted, seen);
+    const current = this.#rollouts ? this.#rollouts.recount(counted) : counted;
+    const now = current && reconcileBeat(current, seen);
     if ((now === undefined && this.#narrator.hasPending) || deepEqual(now ?? null, this.#beat)) return;
     this.#lapsed = beat.key === "problem-remains" || beat.key === "pods-waiting" ? beat : null;
     this.#beat = now ?? null;

@@ -144,6 +144,8 @@ const BEATS: DedupKeys = {
   "deployment-made": name,
   "deployment-scaled": ({ name: of, want }) => `${of} ${want}`,
   "deployment-image": ({ name: of, images }) => `${of} ${images}`,
+  "rollout-step": name,
+  "rollout-stuck": always,
   "deployments-done": ({ names }) => names.join(" "),
   "workloads-settled": ({ names }) => names.join(" "),
   "deployment-gone": name,
@@ -230,7 +232,7 @@ const isSystemEnding = (caption: CaptionView): boolean =>
 const isDeletionByPod = ({ key, values }: CaptionView): boolean =>
   key === "pods-deleted" && !values.byController && values.by?.startsWith("system:serviceaccount:") === true;
 
-/** The steps of one pod. If repeats play quickly, a story has them for this many pods, and otherwise for one. */
+/** The steps of one pod. */
 const POD_STEPS: ReadonlySet<CaptionKey> = new Set<CaptionKey>([
   "replicaset-scaled",
   "pods-created",
@@ -241,14 +243,13 @@ const POD_STEPS: ReadonlySet<CaptionKey> = new Set<CaptionKey>([
   "endpoints-added",
   "endpoints-removed",
 ]);
-const MAX_PODS_IN_STORY = 4;
 
 /** Selects beats and queues them until they are narrated. */
 export class Narrator {
   /** The time of the last beat that was left out because its actor is not drawn. */
   omittedAt = 0;
-  /** The steps of further pods become beats too. */
-  repeatsSteps = false;
+  /** The number of pods whose steps become beats. */
+  maxPods = 1;
   /** The number of beats in this story, by deduplication key. */
   readonly #narrated = new Map<string, number>();
   /** Beats that are being collected, and may still merge. */
@@ -314,7 +315,8 @@ export class Narrator {
       this.#lastEnding = undefined;
     }
     const count = this.#narrated.get(news) ?? 0;
-    const limit = this.repeatsSteps && POD_STEPS.has(caption.key) ? MAX_PODS_IN_STORY : 1;
+    // A stuck rollout decides itself when it has news.
+    const limit = POD_STEPS.has(caption.key) ? this.maxPods : caption.key === "rollout-stuck" ? Infinity : 1;
     if (count >= limit || this.#pending.some(({ heard }) => covers(heard, caption))) return;
     // A story that continues needs a new closing beat.
     this.#narrated.delete("problem-remains ");

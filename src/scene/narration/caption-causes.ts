@@ -1,24 +1,15 @@
 /** Adds to a caption the causes that its own fact does not hold: a node's taints, or an earlier revision. */
 import { parseTime } from "../../shared/time/time";
-import { controllerOf, findCondition } from "../../kubernetes/api/objects/meta";
-import { sameTemplate } from "../../kubernetes/api/objects/pod-template";
-import { templateOf } from "../../kubernetes/api/objects/revision-data";
-import type {
-  ApiObject,
-  ControllerRevision,
-  DaemonSet,
-  Deployment,
-  Node,
-  Pod,
-  StatefulSet,
-  Taint,
-} from "../../kubernetes/api/types";
+import { findCondition } from "../../kubernetes/api/objects/meta";
+import type { ApiObject, Node, Pod, Taint } from "../../kubernetes/api/types";
 import { allowedStay } from "../../kubernetes/controllers/nodes/taint-eviction";
 import type { Recorded } from "../../cluster/recorded";
 import type { Cluster } from "../../cluster/cluster";
 import { SECOND, type Micros } from "../../machine/kernel/time";
 import type { Fact } from "../../machine/kernel/trace";
 import type { CaptionView } from "../model/captions";
+import { lazyRollouts } from "../rollouts/lazy-rollouts";
+import type { Openings } from "../rollouts/openings";
 import type { CaptionMessages } from "./caption-messages";
 
 const NOT_READY_TAINTS = new Set(["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]);
@@ -28,11 +19,6 @@ export const MAX_FACT_AGE = 2 * SECOND;
 
 const isNode = (object: ApiObject | undefined): object is Node => object?.kind === "Node";
 const isPod = (object: ApiObject | undefined): object is Pod => object?.kind === "Pod";
-const isDeployment = (object: ApiObject | undefined): object is Deployment => object?.kind === "Deployment";
-const isRevision = (object: ApiObject | undefined): object is ControllerRevision =>
-  object?.kind === "ControllerRevision";
-const isRevised = (object: ApiObject | undefined): object is StatefulSet | DaemonSet =>
-  object?.kind === "StatefulSet" || object?.kind === "DaemonSet";
 
 const isReady = ({ status }: Node): boolean => findCondition(status.conditions, "Ready")?.status === "True";
 const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
@@ -58,8 +44,7 @@ export class CaptionCauses {
   readonly #nodes = new Map<string, Node>();
   /** The true time at which each node last stopped being Ready. */
   readonly #notReadySince = new Map<string, Micros>();
-  /** The revisions of StatefulSets and DaemonSets as of that fact, by UID. */
-  readonly #revisions = new Map<string, ControllerRevision>();
+  #openings: Openings | undefined;
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -70,7 +55,9 @@ export class CaptionCauses {
    * Call for every fact, in order.
    * @param isRecent false if the cluster has run on since the fact, as after a replay
    */
-  revise(fact: Fact, caption: CaptionView | undefined, isRecent: boolean): CaptionView | undefined {
+  revise(fact: Fact, own: CaptionView | undefined, isRecent: boolean): CaptionView | undefined {
+    this.#openings ??= lazyRollouts.ifLoaded?.openings(this.#recorded);
+    const caption = this.#openings?.revise(fact, own) ?? own;
     if (fact.kind === "object") this.#trackNode(fact);
     const { kernel, config, machines } = this.#cluster;
     const { controlPlane } = config;
@@ -89,28 +76,13 @@ export class CaptionCauses {
       return isMaster ? { ...caption, values: { ...caption.values, isMaster } } : caption;
     }
     if (fact.kind !== "object") return caption;
-    const { prev, next } = fact.data;
+    const { next } = fact.data;
     // Evicted pods soon disappear, except from a node whose kubelet cannot confirm it.
     if (caption?.key === "node-tainted" && isNode(next) && (isRecent || !isReady(next)))
       return { ...caption, values: { ...caption.values, ...this.#firstEviction(next) } };
     if (caption?.key === "pods-evicted" && isPod(next))
       return { ...caption, values: { ...caption.values, ...this.#evictionCause(next, fact.at) } };
-    if (isRevision(next)) this.#revisions.set(next.metadata.uid, next);
-    else if (isRevision(prev)) this.#revisions.delete(prev.metadata.uid);
-    if (caption?.key !== "deployment-image" && caption?.key !== "workload-updated") return caption;
-    const { values } = caption;
-    if (isDeployment(next) && this.#hasReplicaSet(next, fact.at))
-      return { ...caption, values: { update: "rollback", ...values, isRollback: true } };
-    return isRevised(next) && this.#hasRevision(next)
-      ? { ...caption, values: { ...values, isRollback: true } }
-      : caption;
-  }
-
-  #hasRevision({ metadata, spec }: StatefulSet | DaemonSet): boolean {
-    return [...this.#revisions.values()].some(
-      (revision) =>
-        controllerOf(revision)?.uid === metadata.uid && sameTemplate(templateOf(revision), spec.template),
-    );
+    return caption;
   }
 
   #trackNode({ at, data: { prev, next } }: Fact<"object">): void {
@@ -142,15 +114,5 @@ export class CaptionCauses {
         notReadyFor: roundedSeconds(at - (this.#notReadySince.get(host) ?? parseTime(changed))),
       };
     return { seconds, evictedBy: taint.value ? `${taint.key}=${taint.value}` : taint.key };
-  }
-
-  /** True if a ReplicaSet for the Deployment's template existed before. Timestamps are rounded down to seconds. */
-  #hasReplicaSet({ metadata, spec }: Deployment, at: Micros): boolean {
-    return [...this.#recorded.replicaSets.values()].some(
-      (set) =>
-        controllerOf(set)?.uid === metadata.uid &&
-        parseTime(set.metadata.creationTimestamp) + SECOND <= at &&
-        sameTemplate(set.spec.template, spec.template),
-    );
   }
 }

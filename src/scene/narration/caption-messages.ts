@@ -2,6 +2,7 @@ import type { OfContainer } from "../../cluster/diagnosis/pod";
 import type { ControlPlaneMode } from "../../shared/contracts/control-plane";
 import type { FaultName } from "../../shared/contracts/faults";
 import type { MechanismMessages } from "./mechanism-messages";
+import type { HookChange, RolloutMessages, RolloutResult } from "../rollouts/messages";
 import type { UserAction } from "./user-actions";
 import type { StartStopMessages } from "../start-stop/types";
 import type { VolumeMessages } from "../captions/volume-messages";
@@ -85,6 +86,8 @@ interface Settled {
   readonly remaining?: Problem;
   /** Users' requests that failed at pods that were shutting down. `hasHook`: those pods had a preStop hook. */
   readonly lostRequests?: { readonly count: number; readonly hasHook: boolean };
+  /** Set in the beat that ends a rollout in free play. */
+  readonly rollout?: RolloutResult;
 }
 
 interface BlockedConnection {
@@ -119,8 +122,11 @@ type Scaled = WorkloadWrite & { readonly want: number; readonly before: number }
 type Updated = WorkloadWrite & {
   readonly images: string;
   readonly update?: ImageUpdate;
-  /** The template is that of an earlier revision, whichever command has restored it. */
+  /** The workload returns to the template of this earlier `revision`, whichever command has restored it. */
   readonly isRollback?: boolean;
+  readonly revision?: number;
+  /** The template gains its first preStop hook, or loses its last. Set only if the images stay the same. */
+  readonly hook?: HookChange;
 };
 /** `controller` is the kind and name of the controlling object. */
 type OwnerChange = OfActor & {
@@ -130,7 +136,7 @@ type OwnerChange = OfActor & {
 };
 
 /** The `deployment` keys are those of a Deployment, and share their text with the `workload` keys of other kinds. */
-export interface WorkloadMessages {
+export interface WorkloadMessages extends RolloutMessages {
   "deployment-made": WorkloadWrite & { readonly want: number };
   "workload-made": WorkloadWrite & { readonly want?: number };
   "deployment-scaled": Scaled;

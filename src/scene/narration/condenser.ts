@@ -16,10 +16,11 @@ const MERGES: readonly { first: CaptionKey; next: CaptionKey; keeps: "first" | "
   { first: "pods-ready", next: "endpoints-added", keeps: "first" },
 ];
 
-/** Something is in the way, which deserves its caption every time. */
-const OBSTACLES: ReadonlySet<CaptionKey> = new Set<CaptionKey>([
+/** These deserve their caption every time: something is in the way, or a rollout names its target. */
+const ALWAYS_CAPTIONED: ReadonlySet<CaptionKey> = new Set<CaptionKey>([
   "api-gone",
   "claim-blocked",
+  "deployment-image",
   "drain-blocked",
   "kubelet-unreachable",
   "manifest-unsent",
@@ -33,6 +34,8 @@ const OBSTACLES: ReadonlySet<CaptionKey> = new Set<CaptionKey>([
   "quorum-lost",
   "refused",
   "request-forbidden",
+  "rollout-stuck",
+  "workload-updated",
   "you-sent",
 ]);
 
@@ -59,7 +62,6 @@ const KIND_VALUES: ReadonlySet<string> = new Set([
   "component",
   "fault",
   "isMaster",
-  "isRollback",
   "kind",
   "probe",
   "processes",
@@ -98,7 +100,8 @@ export class Condenser {
     const isFirst = this.#story === undefined;
     this.#story ??= kindOf(beat);
     const kind = `${this.#story}: ${kindOf(beat)}`;
-    const isRepeat = this.#shown.has(kind) && !isEnding(beat) && !beat.obstacle && !OBSTACLES.has(beat.key);
+    const isRepeat =
+      this.#shown.has(kind) && !isEnding(beat) && !beat.obstacle && !ALWAYS_CAPTIONED.has(beat.key);
     this.#shown.add(kind);
     if (!isRepeat) return seen && isPrelude(beat, seen) ? { ...beat, holdMs: HOLD_MS.prelude } : beat;
     const repeated = {

@@ -91,6 +91,7 @@ export function closingBeat(
 ): Sentence | undefined {
   const last = describesState(lastBeat) ? reconcileBeat(lastBeat, seen) : lastBeat;
   if (last?.key === "problem-remains" || cluster.masterProcedures.length > 0) return undefined;
+  if (last?.key === "rollout-stuck" && last.values.failure !== "not-ready") return undefined;
   const remaining = remainingProblem(seen);
   if (remaining === undefined) return undefined;
   const { problem, usersFail = problem.key === "requests" } = remaining;

@@ -40,6 +40,7 @@ const STATE_BEATS: ReadonlySet<string> = new Set<BeatKey>([
   "pods-unready",
   "pods-waiting",
   "mount-failed",
+  "rollout-stuck",
   "deployments-done",
   "workloads-settled",
   "service-empty",

@@ -55,6 +55,8 @@ export interface PacedBeat {
    * story have labels.
    */
   readonly repeat?: "first" | "middle" | "last";
+  /** Its tokens travel as in a repeat, and have no labels, but it has its caption. */
+  readonly isQuick?: true;
   /** Replaces the reading time, in milliseconds. */
   readonly holdMs?: number;
 }
@@ -72,7 +74,12 @@ const REPEAT = { flightMs: 360, labelMs: 500 };
 const sum = (values: readonly number[]): number => values.reduce((total, one) => total + one, 0);
 
 /** True for the stages of a repeated beat that keep their labels. */
-export function hasLabels({ flights = [], repeat }: PacedBeat, flight: number, stage: number): boolean {
+export function hasLabels(
+  { flights = [], repeat, isQuick }: PacedBeat,
+  flight: number,
+  stage: number,
+): boolean {
+  if (isQuick) return false;
   if (repeat === "first") return flight === 0 && stage === 0;
   const isLast = flight === flights.length - 1 && stage === (flights[flight]?.stages.length ?? 0) - 1;
   return repeat === undefined || (repeat === "last" && isLast);
@@ -82,7 +89,7 @@ export function hasLabels({ flights = [], repeat }: PacedBeat, flight: number, s
 export const stageDurations = (beat: PacedBeat): number[][] =>
   (beat.flights ?? []).map(({ stages }, flight) => {
     const full = stages.map((legs) => Math.max(...legs.map(legMs)));
-    if (!beat.repeat) return full;
+    if (!beat.repeat && !beat.isQuick) return full;
     const share = Math.min(0.5, REPEAT.flightMs / sum(full));
     return full.map((ms, stage) => (hasLabels(beat, flight, stage) ? REPEAT.labelMs : ms * share));
   });

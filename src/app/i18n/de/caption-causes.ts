@@ -2,6 +2,7 @@
 import type { CauseMessages } from "../caption-cause";
 import type { CaptionLines } from "../en/story";
 import { plural } from "./plural";
+import { rolloutFailures, stuckCause } from "./rollout-captions";
 import { remainingText } from "./workload-captions";
 
 /** Adds a note if the process exited because of a bug in the simulator. */
@@ -23,4 +24,6 @@ export const causes: CauseMessages = {
     `Bei der Änderung ${count === 1 ? "scheiterte" : "scheiterten"} ` +
     `${plural(count, "Anfrage", "Anfragen")} an einem endenden Pod.`,
   remaining: remainingText,
+  stuck: stuckCause,
+  rolloutFailures,
 };

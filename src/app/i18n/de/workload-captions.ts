@@ -7,6 +7,7 @@ import type {
   WorkloadMessages,
 } from "../../../scene/narration/caption-messages";
 import { AUTOSCALER, GARBAGE_COLLECTOR, POD_GARBAGE_COLLECTOR } from "../../../shared/contracts/components";
+import { HELD_UPDATES } from "../caption-cause";
 import { problemMessage } from "../closing-caption";
 import { controllerName } from "../controllers";
 import type { CaptionFormatter, CaptionLines } from "../en/story";
@@ -17,6 +18,7 @@ import { plural } from "./plural";
 import { failureFormatter } from "../failure-text";
 import { httpErrorText, problems } from "./problems";
 import { captionAdvice } from "./caption-advice";
+import { HOOK_EFFECTS, rolledOut, rolloutFailures, rolloutStep, rolloutStuck } from "./rollout-captions";
 
 type Formatter<K extends keyof WorkloadMessages> = CaptionFormatter<K, CaptionLines>;
 
@@ -74,6 +76,11 @@ function settled(values: CaptionMessages["deployments-done"]): CaptionLines {
   const problem = remaining ? remainingText(remaining) : "";
   const still = `${lostText(values)} ${problem}`.trim();
   const lines = (sentence: string): CaptionLines => (still ? [sentence, still] : sentence);
+  if (values.rollout)
+    return [
+      `${rolledOut(name, values.rollout)}: ${want} von ${want} bereit.`,
+      `${rolloutFailures(values)} ${still}`.trim(),
+    ];
   if (names.length > 1)
     return lines(`${name} sind wie gewünscht${gap ? after : ": Alle ihre Pods sind bereit."}`);
   const ready = `${name} ist wie gewünscht: ${want === 0 ? "keine Pods" : `${want} von ${want} bereit`}`;
@@ -113,15 +120,26 @@ const made: Formatter<"workload-made"> = ({ kind, name, want, by }) =>
 const scaled: Formatter<"workload-scaled"> = ({ name, want, before, by }, byAutoscaler) =>
   `${name}: ${wants(byAutoscaler ? AUTOSCALER : by)} jetzt ${plural(want, "Pod", "Pods")} statt ${before}.`;
 
-const updated: Formatter<"workload-updated"> = ({ name, images, update, edit, isRollback }) => {
+const updated: Formatter<"workload-updated"> = ({
+  name,
+  images,
+  update,
+  edit,
+  isRollback,
+  revision,
+  hook,
+}) => {
   const list = images.split(", ").map((image) => `das Image ${image}`);
+  const earlier = revision ? `das Pod-Template von Revision ${revision}` : "ein früheres Pod-Template";
   return [
     isRollback
-      ? `Rollback: ${name} bekommt wieder ${edit ? "ein früheres Pod-Template" : listed(list, "Images")}.`
-      : edit === "restart"
-        ? `${name} soll neu starten.`
-        : `${name} bekommt ${edit ? "ein neues Pod-Template" : listed(list, "Images")}.`,
-    UPDATES[update ?? "rolling"],
+      ? `Rollback: ${name} bekommt wieder ${edit ? earlier : listed(list, "Images")}.`
+      : hook
+        ? `${name} ${hook === "added" ? "bekommt einen" : "verliert seinen"} preStop-Hook.`
+        : edit === "restart"
+          ? `${name} soll neu starten.`
+          : `${name} bekommt ${edit ? "ein neues Pod-Template" : listed(list, "Images")}.`,
+    hook && !HELD_UPDATES.has(update) ? HOOK_EFFECTS[hook] : UPDATES[update ?? "rolling"],
   ];
 };
 
@@ -143,6 +161,8 @@ export const workloadCaptions: WorkloadCaptions = {
   "workload-scaled": scaled,
   "deployment-image": updated,
   "workload-updated": updated,
+  "rollout-step": rolloutStep,
+  "rollout-stuck": rolloutStuck,
   "deployments-done": settled,
   "workloads-settled": settled,
   "deployment-gone": gone,

@@ -2,6 +2,7 @@
 import type { CauseMessages } from "../caption-cause";
 import type { CaptionLines } from "./story";
 import { plural } from "./plural";
+import { rolloutFailures, stuckCause } from "./rollout-captions";
 import { remainingText } from "./workload-captions";
 
 /** Adds a note if the process exited because of a bug in the simulator. */
@@ -20,4 +21,6 @@ export const causes: CauseMessages = {
   mount: (object) => `The mount of the ${object} still fails.`,
   lostRequests: (count) => `During this change, ${plural(count, "request")} failed at a terminating pod.`,
   remaining: remainingText,
+  stuck: stuckCause,
+  rolloutFailures,
 };

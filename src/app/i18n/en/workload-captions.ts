@@ -7,6 +7,7 @@ import type {
   WorkloadMessages,
 } from "../../../scene/narration/caption-messages";
 import { AUTOSCALER, GARBAGE_COLLECTOR, POD_GARBAGE_COLLECTOR } from "../../../shared/contracts/components";
+import { HELD_UPDATES } from "../caption-cause";
 import { problemMessage } from "../closing-caption";
 import { controllerName } from "../controllers";
 import { nameList } from "../name-list";
@@ -16,6 +17,7 @@ import { failureFormatter } from "../failure-text";
 import { httpErrorText, problems } from "./problems";
 import type { CaptionFormatter, CaptionLines, StoryMessages } from "./story";
 import { captionAdvice } from "./caption-advice";
+import { HOOK_EFFECTS, rolledOut, rolloutFailures, rolloutStep, rolloutStuck } from "./rollout-captions";
 
 export type WorkloadCaptions = Pick<StoryMessages["captions"], keyof WorkloadMessages>;
 type Formatter<K extends keyof WorkloadMessages> = CaptionFormatter<K, CaptionLines>;
@@ -74,6 +76,11 @@ function settled(values: CaptionMessages["deployments-done"]): CaptionLines {
   const problem = remaining ? remainingText(remaining) : "";
   const still = `${lostText(values)} ${problem}`.trim();
   const lines = (sentence: string): CaptionLines => (still ? [sentence, still] : sentence);
+  if (values.rollout)
+    return [
+      `${rolledOut(name, values.rollout)}: ${want} of ${want} ready.`,
+      `${rolloutFailures(values)} ${still}`.trim(),
+    ];
   if (names.length > 1) return lines(`${name} are as desired${gap ? after : ": all their pods are ready."}`);
   // A time in minutes and seconds leaves room for fewer words.
   const isLong = !gap?.isAgain && gaps.some(({ took }) => took >= 60e6);
@@ -120,15 +127,25 @@ const scaled: Formatter<"workload-scaled"> = ({ kind, name, want, before, by }, 
   `${actor(byAutoscaler ? AUTOSCALER : by)} scaled ${titled(name, kind)} from ${before} to ` +
   `${plural(want, kind === "Job" ? "parallel pod" : "replica")}.`;
 
-const updated: Formatter<"workload-updated"> = ({ name, images, update, edit, isRollback }) => {
+const updated: Formatter<"workload-updated"> = ({
+  name,
+  images,
+  update,
+  edit,
+  isRollback,
+  revision,
+  hook,
+}) => {
   const list = images.split(", ").map((image) => `the image ${image}`);
   return [
     edit === undefined
       ? `${name} is ${isRollback ? "rolled back" : "updated"} to ${listed(list, "images")}.`
       : isRollback
-        ? `${name} is rolled back to an earlier pod template.`
-        : `${name} ${edit === "restart" ? "is marked for a restart" : "has a new pod template"}.`,
-    UPDATES[update ?? "rolling"],
+        ? `${name} is rolled back to ${revision ? `revision ${revision}` : "an earlier pod template"}.`
+        : hook
+          ? `${name} ${hook === "added" ? "gets a" : "loses its"} preStop hook.`
+          : `${name} ${edit === "restart" ? "is marked for a restart" : "has a new pod template"}.`,
+    hook && !HELD_UPDATES.has(update) ? HOOK_EFFECTS[hook] : UPDATES[update ?? "rolling"],
   ];
 };
 
@@ -147,6 +164,8 @@ export const workloadCaptions: WorkloadCaptions = {
   "workload-scaled": scaled,
   "deployment-image": updated,
   "workload-updated": updated,
+  "rollout-step": rolloutStep,
+  "rollout-stuck": rolloutStuck,
   "deployments-done": settled,
   "workloads-settled": settled,
   "deployment-gone": gone,

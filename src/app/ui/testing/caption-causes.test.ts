@@ -251,11 +251,10 @@ describe("a return to an earlier template", () => {
       expect(first(`kubectl rollout undo ${kind}/${name}`)).toContain(
         "is rolled back to the image nginx:1.27.",
       );
-      expect(first(setImage)).toContain("is rolled back to the image nginx:1.28.");
+      // Releasing the later version again goes forward.
+      expect(first(setImage)).toContain("is updated to the image nginx:1.28.");
       expect(first(`kubectl set env ${kind}/${name} A=1`)).toContain("has a new pod template.");
-      expect(first(`kubectl set env ${kind}/${name} A-`)).toContain(
-        "is rolled back to an earlier pod template.",
-      );
+      expect(first(`kubectl set env ${kind}/${name} A-`)).toContain("is rolled back to revision 4.");
     },
   );
 });

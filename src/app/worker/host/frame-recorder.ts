@@ -97,7 +97,7 @@ export class FrameRecorder implements PlaybackObserver {
 
   /** @param shown set in free play, whose queued beats are condensed */
   setMode(mode: BeatMode, shown?: ShownKinds): void {
-    this.#builder.beats.condense(mode === "queued" ? shown : undefined);
+    this.#builder.beats.condense(shown, mode === "queued");
     this.#mode = mode;
     if (this.hasKernelHook) this.#cluster.kernel.afterEvent = this.#collects ? this.afterEvent : undefined;
     if (!this.#collects) this.#collector.windowEnd = undefined;

@@ -183,13 +183,6 @@ it("explains scaling down in full after scaling up", () => {
   expect(play(scale(3)).filter(({ beat }) => beat.repeat)).toEqual([]);
 });
 
-it("explains the first pod of a release, and plays the others quickly", () => {
-  const created = play(container({ image: "kubarium/web:2.0" })).filter(
-    ({ beat }) => beat.key === "pods-created",
-  );
-  expect(created.map(({ beat }) => beat.repeat)).toEqual([undefined, "middle", "middle"]);
-});
-
 it("says in a release whether the old or the new ReplicaSet is meant", () => {
   const reasons = play(container({ image: "kubarium/web:2.0" }))
     .flatMap(({ beat }) => beat.flights ?? [])

@@ -161,7 +161,7 @@ export class Pacer {
     this.director.hold(now, {
       flightMs: flightMs(beat ?? {}),
       fixedMs: beat?.holdMs,
-      isRepeat: beat?.repeat !== undefined,
+      isRepeat: beat?.repeat !== undefined || beat?.isQuick === true,
     });
     this.#debt = 0;
     this.#speed = 0;

@@ -6,6 +6,9 @@ import { authorizationObserver } from "../../../kubernetes/apiserver/auth/author
 import { volumeObserver } from "../../../kubernetes/node/kubelet/volumes/volume-observer";
 import { clusterVersionsOf } from "../../../scene/versions/cluster-versions";
 import { lazyVersions } from "../../../scene/versions/lazy-versions";
+import { lazyRollouts } from "../../../scene/rollouts/lazy-rollouts";
+import { Openings } from "../../../scene/rollouts/openings";
+import { Rollouts } from "../../../scene/rollouts/rollouts";
 import { lazyWaits } from "../../../scene/waits/lazy-waits";
 import { WorkloadWaits } from "../../../scene/waits/workload-waits";
 import { lazyMechanismNarration } from "../../../scene/narration/lazy-mechanism-narration";
@@ -110,6 +113,10 @@ lazyPolicyNarration.provide({
 });
 lazyVersions.provide(clusterVersionsOf);
 lazyWaits.provide((cluster) => new WorkloadWaits(cluster));
+lazyRollouts.provide({
+  openings: (recorded) => new Openings(recorded),
+  rollouts: (cluster) => new Rollouts(cluster),
+});
 lazyMechanismNarration.provide((cluster) => new MechanismCaptions(cluster));
 authorizationObserver.provide(recordAuthorization);
 volumeObserver.provide(volumeRecorder);

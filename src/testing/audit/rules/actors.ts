@@ -56,6 +56,7 @@ const NOUNS = [
   "disruption budget",
   "first user request",
   "image",
+  "last old pod",
   "learner",
   "link",
   "(?:liveness|startup) probe",
@@ -65,12 +66,13 @@ const NOUNS = [
   "pod",
   "provider’s etcd",
   "registry",
+  "rollout",
   "shutdown",
   "taint",
 ];
 
 const WITHOUT_ACTOR = new RegExp(
-  `^(?:The (?:[A-Z][a-z]\\w+|${NOUNS.join("|")})|A|All|Both|No|Users?|Leader election|Rolling back|` +
+  `^(?:The (?:[A-Z][a-z]\\w+|${NOUNS.join("|")})|An?|All|Both|No|Users?|Leader election|Rolling back|` +
     "Your (?:request|change)|Kubarium|etcd’s|\\d+)\\b",
 );
 

@@ -50,6 +50,9 @@ const settled = { holds: hasReplicas, outcome: settledOutcome };
 const NETWORK = { unchecked: "the truth does not model which hosts reach each other" };
 const TRAFFIC = { unchecked: "the trace does not record users' requests" };
 const MASTERS = { unchecked: "no scenario changes etcd's members" };
+const FREE_PLAY = {
+  unchecked: "no scenario is condensed; app/worker/host/releases.test.ts checks its counts",
+};
 const BUILDING = { unchecked: "no scenario starts from an empty cluster" };
 
 export const CLAIMS: Claims = {
@@ -231,6 +234,8 @@ export const CLAIMS: Claims = {
           .join(", ") === images,
     ),
   },
+  "rollout-step": FREE_PLAY,
+  "rollout-stuck": FREE_PLAY,
   "deployments-done": settled,
   "workloads-settled": settled,
   "deployment-gone": { ...written, holds: gone("Deployment") },

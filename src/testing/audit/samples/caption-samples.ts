@@ -27,6 +27,7 @@ const PROCEDURE = { ...MASTER, operation: "add", error: "" } as const;
 const OWNER = { kind: "Pod", names: [pod], controller: "ReplicaSet web-6d9c5" };
 const SETTLED = { names: [name], wants: [3] };
 const UPDATE = { name, images: "web:2.0" };
+const ROLLOUT = { name, version: "2.0", serving: 3 };
 const ETCD = { ...MASTER, term: 4, votes: 2, members: 3 };
 const NODE_DOWN: Problem = {
   key: "node-down",
@@ -250,7 +251,33 @@ export const CAPTION_SAMPLES: { readonly [Key in CaptionKey]: readonly CaptionMe
     { ...UPDATE, update: "rollback", isRollback: true },
     ...(["recreate", "paused", "empty"] as const).map((update) => ({ ...UPDATE, update })),
   ],
+  "rollout-step": (["start", "ready", "replace", "stop", "last", "progress"] as const).map((phase) => ({
+    ...ROLLOUT,
+    phase,
+    created: 1,
+    deleted: 1,
+    ready: 1,
+    want: 3,
+  })),
+  "rollout-stuck": (
+    [
+      { failure: "crash" },
+      { failure: "crash", lacksProbe: true },
+      { failure: "crash", count: 3, serving: 0 },
+      { failure: "image", isOverdue: true },
+      { failure: "start" },
+      { failure: "unschedulable" },
+      { failure: "not-ready" },
+      { failure: "old-pod", pod: "db-2" },
+    ] as const
+  ).map((values) => ({ ...ROLLOUT, count: 1, message: "", ...values })),
   "deployments-done": [
+    { ...SETTLED, rollout: { version: "2.0", failed: 0 } },
+    { ...SETTLED, rollout: { hook: "added", failed: 2 }, lostRequests: { count: 2, hasHook: false } },
+    {
+      ...SETTLED,
+      rollout: { version: "1.0", isRollback: true, failed: 9, cause: { key: "machine-down", name: host } },
+    },
     {
       ...SETTLED,
       gaps: [{ took: 2_900_000, unnoticed: 0, isAgain: false }],
@@ -263,6 +290,8 @@ export const CAPTION_SAMPLES: { readonly [Key in CaptionKey]: readonly CaptionMe
   "workload-made": ["DaemonSet", "Job", "CronJob"].map((kind) => ({ kind, name })),
   "workload-scaled": [{ kind: "StatefulSet", name, before: 3, want: 4 }],
   "workload-updated": [
+    ...(["added", "removed"] as const).map((hook) => ({ ...UPDATE, edit: "template" as const, hook })),
+    { ...UPDATE, edit: "template", isRollback: true, revision: 2 },
     { ...UPDATE, edit: "restart" },
     ...(["on-delete", "partition", "new-pods", "in-place"] as const).map((update) => ({ ...UPDATE, update })),
   ],

@@ -190,7 +190,7 @@ function advancePlayback(wallMs: number): boolean {
   const instant = next && until >= (next.flights?.[0]?.from ?? next.at) && recording.instantOfBeat(next);
   if (next && instant && instant.time <= (pinned ?? recording.end).time) {
     // A beat that was played quickly, or held briefly, gets its whole time here.
-    const { repeat: _repeat, holdMs: _holdMs, ...beat } = next;
+    const { repeat: _repeat, isQuick: _isQuick, holdMs: _holdMs, ...beat } = next;
     playedBeat = beat;
     director.hold(instant.time, { flightMs: flightMs(beat) });
     showInstant(instant, { ...instant, playing: true, speed: 0 }, beat);

@@ -1,0 +1,100 @@
+/** Tells the beats of a rollout's pods as a few steps, whose tokens travel quickly. */
+import { flightMs, type Flight } from "../../shared/contracts/flights";
+import type { CaptionView } from "../model/captions";
+import type { PodRevision } from "../model/pods";
+import type { CaptionKey } from "../narration/caption-messages";
+import type { RolloutMessages } from "./messages";
+
+type Step = RolloutMessages["rollout-step"];
+
+/** A rollout in one frame. */
+export interface Counts extends Pick<Step, "name" | "version" | "serving" | "ready" | "want"> {
+  /** The old pods that are not being deleted. */
+  readonly old: number;
+  /** True if the controller may delete an old pod now. */
+  readonly hasSpare: boolean;
+}
+
+/** The beats that belong to a rollout, if their pods are of this revision. */
+const REVISIONS: { readonly [K in CaptionKey]?: PodRevision | "any" } = {
+  "replicaset-made": "any",
+  "replicaset-scaled": "any",
+  "pods-created": "new",
+  "pods-placed": "new",
+  "pods-found": "new",
+  "pods-ready": "new",
+  "endpoints-added": "new",
+  "pods-deleted": "old",
+  "endpoints-removed": "old",
+};
+
+/** The time for which a step that only counts shows its effect. A pod that has become ready must be noticed. */
+const HOLD_MS = { ready: 900, other: 300 };
+/** From this many steps on, they have no tokens and are held half as long. */
+const MAX_FULL_STEPS = 8;
+
+/** @param revisions of the beat's pods and ReplicaSets */
+export function isStep({ key, values, obstacle }: CaptionView, revisions: readonly PodRevision[]): boolean {
+  const expected = REVISIONS[key];
+  if (!expected || obstacle || revisions.length === 0 || ("byYou" in values && values.byYou)) return false;
+  return expected === "any" || revisions.every((revision) => revision === expected);
+}
+
+/** A pod's readiness is a step of its own, so that its scene still has the old pod. */
+export const continuesStep = (first: CaptionView, next: CaptionView): boolean =>
+  first.key === "pods-ready" ? next.key === "endpoints-added" : next.key !== "pods-ready";
+
+/** A step that only counts keeps the tokens that change a pod. */
+const mainFlight = ({ key, flights = [] }: CaptionView): readonly Flight[] =>
+  key === "pods-created" || key === "pods-ready" || key === "pods-deleted" ? flights.slice(0, 1) : [];
+
+function phaseOf(isReady: boolean, created: number, deleted: number, counts: Counts): Step["phase"] {
+  const { old, serving, ready, want, hasSpare } = counts;
+  if (isReady) return old > 0 && hasSpare ? "ready" : "progress";
+  if (created === 0) return deleted > 0 ? "stop" : "progress";
+  if (deleted === 0) return "start";
+  return old === 1 && serving === 1 && ready === want - 1 && !hasSpare ? "last" : "replace";
+}
+
+/**
+ * @param counts as of the last of the beats
+ * @param position the number of earlier steps in this rollout
+ * @param shown the phases that were explained before, to which this one is added
+ */
+export function stepOf(
+  beats: readonly [CaptionView, ...CaptionView[]],
+  counts: Counts,
+  position: number,
+  shown: Set<string>,
+): CaptionView {
+  const [first] = beats;
+  const { at: lastAt, until = lastAt } = beats.at(-1) ?? first;
+  const podsIn = (key: "pods-created" | "pods-deleted"): number =>
+    beats.flatMap((beat) => (beat.key === key ? beat.values.pods : [])).length;
+  const [created, deleted] = [podsIn("pods-created"), podsIn("pods-deleted")];
+  const isReady = first.key === "pods-ready";
+  const own = phaseOf(isReady, created, deleted, counts);
+  const phase = shown.has(`rollout: ${own}`) ? "progress" : own;
+  shown.add(`rollout: ${own}`);
+  const isBrief = phase === "progress" && position >= MAX_FULL_STEPS;
+  const { old: _old, hasSpare: _hasSpare, ...values } = counts;
+  const step: CaptionView = {
+    id: first.id,
+    at: first.at,
+    until,
+    cause: first.cause,
+    weight: 1,
+    key: "rollout-step",
+    values: { ...values, phase, created, deleted },
+    about: [...new Set(beats.flatMap(({ about }) => about))],
+    flights:
+      phase === "progress"
+        ? isBrief
+          ? []
+          : beats.flatMap(mainFlight)
+        : beats.flatMap(({ flights = [] }) => flights),
+    isQuick: true,
+  };
+  const effectMs = HOLD_MS[isReady ? "ready" : "other"] / (isBrief ? 2 : 1);
+  return phase === "progress" ? { ...step, holdMs: flightMs(step) + effectMs } : step;
+}
