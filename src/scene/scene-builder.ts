@@ -32,6 +32,7 @@ import { PolicyViews } from "./views/policy-views";
 import { problemsOf } from "./problems/problems";
 import { failureCaption } from "./narration/failure-caption";
 import { serviceView } from "./views/service-view";
+import { lazyPodCpu } from "./views/lazy-pod-cpu";
 import { lazyIngress } from "./views/lazy-ingress";
 import type { Places } from "./views/slots";
 import {
@@ -246,6 +247,7 @@ export class SceneBuilder {
     const links = linkViews(kernel.network);
     addFaults(hosts, kernel.faults.active, links);
     const workloads = workloadViews(recorded, pods, machines.users.service, kernel.now, this.#pods.versions);
+    lazyPodCpu.ifLoaded?.(this.#cluster, workloads);
     addEtcdData(hosts, this.#cluster, workloads);
     addSilentNodes(hosts, this.#cluster, this.#health, links);
     const own = [...recorded.services.values()].map((s) => serviceView(s, this.#cluster));
@@ -489,9 +491,8 @@ export class SceneBuilder {
   }
 }
 
-function byId<T extends { readonly id: string }>(views: readonly T[]): Map<string, T> {
-  return new Map(views.map((v) => [v.id, v]));
-}
+const byId = <T extends { readonly id: string }>(views: readonly T[]): Map<string, T> =>
+  new Map(views.map((v) => [v.id, v]));
 
 const reuseIfEqual = <T>(now: T, before: T | undefined): T =>
   before !== undefined && deepEqual(now, before) ? before : now;

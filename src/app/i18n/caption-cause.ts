@@ -41,7 +41,11 @@ function isDetailCause({ key, values }: CaptionMessage): boolean {
     case "claim-held":
     case "claims-lost":
     case "volume-held":
+    case "you-set-traffic":
       return true;
+    case "deployment-scaled":
+    case "workload-scaled":
+      return values.override !== undefined;
     case "no-answer":
       return !values.noMajority;
     case "refused":

@@ -4,6 +4,7 @@ import { AUTOSCALER } from "../../shared/contracts/components";
 import type { Obstacle } from "../../scene/model/captions";
 import type { Phrase } from "../../scene/narration/phrases";
 import { causeIn } from "./caption-cause";
+import { joinSentences } from "./caption-lines";
 import { story as english } from "./en/story";
 import type { StoryMessages, CaptionFormatter, CaptionLines } from "./en/story";
 import { activeTranslations } from "./text";
@@ -65,8 +66,8 @@ export function formatCaption(
   const action =
     key === "deployment-scaled" || key === "workload-scaled" ? caption.compared?.action : undefined;
   const reason = typeof action === "object" && action[0] === "autoscale" ? autoscalerReason(action[1]) : "";
-  const [sentence, usual] = typeof words === "string" ? [words, reason] : words;
-  const more = obstacle ? obstacleText(obstacle) : usual;
+  const [sentence, usual] = typeof words === "string" ? [words, ""] : words;
+  const more = obstacle ? obstacleText(obstacle) : joinSentences(reason, usual);
   return {
     subject: subjectOf(values, sentence, subjectPattern),
     sentence,

@@ -1,7 +1,10 @@
-/** Reads an autoscaler's metrics, whose five types have the same parts under different keys. */
+/** Reads an autoscaler's target and its metrics, whose five types have the same parts under different keys. */
 import { at as valueAt } from "../../shared/data/record";
 import { milliValue } from "../../kubernetes/api/notation/quantity";
-import type { HpaMetric, HpaMetricStatus } from "../../kubernetes/api/types";
+import type { HorizontalPodAutoscaler, HpaMetric, HpaMetricStatus } from "../../kubernetes/api/types";
+
+export const targetIdOf = ({ metadata, spec: { scaleTargetRef } }: HorizontalPodAutoscaler): string =>
+  `${scaleTargetRef.kind}/${metadata.namespace}/${scaleTargetRef.name}`;
 
 const VALUE_FIELDS = ["averageUtilization", "averageValue", "value"] as const;
 

@@ -9,7 +9,7 @@ import { versionsOf } from "../inspection/archive";
 import { isKind } from "../objects/stored";
 import type { Inventory } from "./inventory";
 import { countOf, endsOf } from "./edges";
-import { amountOf, nameOf } from "./metrics";
+import { amountOf, nameOf, targetIdOf } from "./metrics";
 import { scalingDecisionOf } from "./scaling-decision";
 import type { MetricHistory, MetricSample, ScalingHistory } from "./types";
 
@@ -22,9 +22,6 @@ interface Version {
   readonly at: Micros;
   readonly autoscaler: HorizontalPodAutoscaler;
 }
-
-const targetIdOf = ({ metadata, spec: { scaleTargetRef } }: HorizontalPodAutoscaler): string =>
-  `${scaleTargetRef.kind}/${metadata.namespace}/${scaleTargetRef.name}`;
 
 /** Drops repeated values and those that ended before `from`. */
 function changesOf<T extends Sample>(samples: readonly T[], from: Micros): T[] {

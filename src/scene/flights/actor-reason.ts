@@ -57,6 +57,7 @@ export function reasonOf(
   recorded: Recorded,
 ): ActorReason | undefined {
   if (round instanceof SchedulingRound) return ofScheduler(round);
+  if ("calculation" in beat.values) return { key: "autoscaler", ...beat.values.calculation };
   switch (beat.key) {
     case "pods-found":
       return { key: "own-pod" };

@@ -1,6 +1,7 @@
 import type { OfContainer } from "../../cluster/diagnosis/pod";
 import type { ControlPlaneMode } from "../../shared/contracts/control-plane";
 import type { FaultName } from "../../shared/contracts/faults";
+import type { AutoscalerMessages, OfAutoscaler } from "./autoscaler-messages";
 import type { MechanismMessages } from "./mechanism-messages";
 import type { HookChange, RolloutMessages, RolloutResult } from "../rollouts/messages";
 import type { UserAction } from "./user-actions";
@@ -139,8 +140,8 @@ type OwnerChange = OfActor & {
 export interface WorkloadMessages extends RolloutMessages {
   "deployment-made": WorkloadWrite & { readonly want: number };
   "workload-made": WorkloadWrite & { readonly want?: number };
-  "deployment-scaled": Scaled;
-  "workload-scaled": Scaled;
+  "deployment-scaled": Scaled & OfAutoscaler;
+  "workload-scaled": Scaled & OfAutoscaler;
   "deployment-image": Updated;
   /** `edit` is set if the images stay the same, also for a Deployment. */
   "workload-updated": Updated & { readonly edit?: "template" | "restart" };
@@ -201,6 +202,7 @@ export interface CaptionMessages
     MasterMessages,
     WorkloadMessages,
     KubeletCallMessages,
+    AutoscalerMessages,
     MechanismMessages,
     VolumeMessages {
   // User actions.
@@ -213,7 +215,8 @@ export interface CaptionMessages
   "you-added-worker": { readonly count?: number };
   "you-removed-worker": OfHost;
   "you-slowed-disk": OfHost & { readonly factor: number };
-  "you-set-traffic": { readonly rate: number };
+  /** `fixed`: the workload that serves the users, if it has no autoscaler. Only a beat has it. */
+  "you-set-traffic": { readonly rate: number; readonly fixed?: string };
   /** `rate` is set if the command also changed the rate. */
   "you-sent-users": { readonly kind: string; readonly name: string; readonly rate?: number };
   /** `byLesson`: run automatically in the lesson's own terminal. */

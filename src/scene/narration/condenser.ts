@@ -39,6 +39,13 @@ const ALWAYS_CAPTIONED: ReadonlySet<CaptionKey> = new Set<CaptionKey>([
   "you-sent",
 ]);
 
+/** The numbers in the story of a load differ each time, and are its point. */
+const isAboutLoad = ({ key, values }: CaptionView): boolean =>
+  key === "you-set-traffic" ||
+  key.startsWith("autoscaler-") ||
+  "calculation" in values ||
+  "override" in values;
+
 /** The time for which a repeated beat shows its effect, and that for a beat whose news is still to come. */
 const HOLD_MS = { repeat: 80, withoutFlight: 250, prelude: 1200 };
 
@@ -101,7 +108,11 @@ export class Condenser {
     this.#story ??= kindOf(beat);
     const kind = `${this.#story}: ${kindOf(beat)}`;
     const isRepeat =
-      this.#shown.has(kind) && !isEnding(beat) && !beat.obstacle && !ALWAYS_CAPTIONED.has(beat.key);
+      this.#shown.has(kind) &&
+      !isEnding(beat) &&
+      !beat.obstacle &&
+      !ALWAYS_CAPTIONED.has(beat.key) &&
+      !isAboutLoad(beat);
     this.#shown.add(kind);
     if (!isRepeat) return seen && isPrelude(beat, seen) ? { ...beat, holdMs: HOLD_MS.prelude } : beat;
     const repeated = {

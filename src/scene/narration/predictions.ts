@@ -60,6 +60,9 @@ function needsOf(cluster: Cluster, caption: CaptionView): Need[] {
     case "endpoints-removed":
     case "service-empty":
       return proxiesOf(cluster);
+    case "deployment-scaled":
+    case "workload-scaled":
+      return values.override ? [ofController("horizontal-pod-autoscaler")] : [];
     case "namespace-ending":
       return [ofController("namespace")];
     case "pods-moved-on":

@@ -103,6 +103,8 @@ function recount(beat: Beat, seen: VisibleState): Beat {
         values: { ...values, alive, ...(isPartitioned && { isPartitioned }) },
       };
     }
+    case "you-set-traffic":
+      return withFixedWorkload(beat, seen);
     case "quorum-back":
       return { ...beat, values: { ...beat.values, alive: seen.health.etcdUp } };
     case "replicaset-made": {
@@ -126,6 +128,18 @@ function recount(beat: Beat, seen: VisibleState): Beat {
     default:
       return isPodBeatKey(beat.key) ? dropStalePods(beat, seen) : beat;
   }
+}
+
+/** Names the workload behind the users' Service, unless an autoscaler may react to their load. */
+function withFixedWorkload(
+  beat: Of<"you-set-traffic">,
+  { traffic, services, pods, workloads }: VisibleState,
+): Beat {
+  const [uid = ""] = services.get(traffic.service ?? "")?.pods ?? [];
+  const fixed = workloads.get(pods.get(uid)?.workload ?? "")?.name;
+  const isFixed =
+    fixed && beat.values.rate > 0 && ![...workloads.values()].some(({ autoscaler }) => autoscaler);
+  return isFixed ? { ...beat, values: { ...beat.values, fixed } } : beat;
 }
 
 /** Marks good news about system pods, which viewers would otherwise take for their own workload's. */

@@ -4,15 +4,23 @@ import { objectKey } from "../../kubernetes/api/objects/meta";
 import type { HorizontalPodAutoscaler } from "../../kubernetes/api/types";
 import { SYNC_PERIOD } from "../../kubernetes/controllers/podautoscaler/horizontal";
 import { scaleHistories, type ScaleHistory } from "../../kubernetes/controllers/podautoscaler/limits";
+import { lastScrapes } from "../../kubernetes/node/metrics-server/usage-store";
 import { SECOND, type Micros } from "../../machine/kernel/time";
+import { AUTOSCALER } from "../../shared/contracts/components";
 import { parseTime } from "../../shared/time/time";
 import { scalingDecisionOf } from "../application/scaling-decision";
 import type { Wait } from "../model/timers";
 import type { WorkloadView } from "../model/workloads";
+import { lacksRequest, targetOf } from "../narration/mechanisms/autoscaler-outcomes";
 import { managerOf, nextSyncs } from "./controller-timers";
 
 /** A new load is fully in the metrics after two scrapes, which are 15 s apart. */
-const METRICS_DELAY = 32 * SECOND;
+export const METRICS_DELAY = 32 * SECOND;
+
+export function scaleHistoryOf(cluster: Cluster, key: string): ScaleHistory | undefined {
+  const manager = managerOf(cluster);
+  return manager && scaleHistories.get(manager)?.get(key);
+}
 
 /** The wait that the autoscaler's own limits impose. */
 function heldWait(
@@ -46,19 +54,14 @@ export class AutoscalerWaits {
   find(workloads: readonly WorkloadView[]): Wait[] {
     const { recorded, kernel } = this.#cluster;
     if (recorded.horizontalPodAutoscalers.size === 0) return [];
-    const manager = managerOf(this.#cluster);
-    const syncs = nextSyncs(manager, "horizontal-pod-autoscaler-controller");
+    const syncs = nextSyncs(managerOf(this.#cluster), AUTOSCALER);
     return [...recorded.horizontalPodAutoscalers.values()].flatMap((autoscaler) => {
       const key = objectKey(autoscaler);
       const measuredAt = this.#changedAt(key, autoscaler, workloads) + METRICS_DELAY;
       const nextSync = syncs.get(key);
-      if (nextSync === undefined) return [];
-      const held = heldWait(
-        autoscaler,
-        manager && scaleHistories.get(manager)?.get(key),
-        nextSync,
-        kernel.now,
-      );
+      const target = targetOf(recorded, autoscaler);
+      if (nextSync === undefined || (target && lacksRequest(autoscaler, target))) return [];
+      const held = heldWait(autoscaler, scaleHistoryOf(this.#cluster, key), nextSync, kernel.now);
       // The first sync that sees the whole change.
       const end = nextSync + Math.ceil((measuredAt - nextSync) / SYNC_PERIOD) * SYNC_PERIOD;
       const measuring: Wait | undefined = end > kernel.now ? { reason: "autoscaler", end } : undefined;
@@ -78,7 +81,9 @@ export class AutoscalerWaits {
     const sizes = workloads.flatMap(({ id, namespace, want, cronJob }) =>
       namespace === metadata.namespace && !cronJob ? [id, want] : [],
     );
-    const text = JSON.stringify([metadata.uid, spec, control.requestsPerSecond, service, sizes]);
+    // A new metrics-server has to scrape twice too.
+    const server = lastScrapes.get(kernel)?.process.startedAt;
+    const text = JSON.stringify([metadata.uid, spec, control.requestsPerSecond, service, sizes, server]);
     const known = this.#inputs.get(key);
     if (known?.text === text) return known.changedAt;
     const changedAt = known ? kernel.now : parseTime(metadata.creationTimestamp);

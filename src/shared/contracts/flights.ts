@@ -1,4 +1,5 @@
 /** The messages behind a beat, which the page shows as tokens, and the wall time that they take. */
+import type { ScalingCalculation } from "./autoscaling";
 
 /** A token's text. Only these few fields are ever quoted, so no label has a secret value. */
 export type TokenLabel =
@@ -26,6 +27,7 @@ export type ActorReason =
   /** In a rollout, the numbers are those of one ReplicaSet, and differ from the Deployment's. */
   | { readonly key: "old-set" | "new-set"; readonly want: number; readonly before?: number }
   | { readonly key: "best-node" | "tied-node" | "only-node"; readonly node: string }
+  | ({ readonly key: "autoscaler" } & ScalingCalculation)
   | { readonly key: "expired"; readonly seconds: number }
   | {
       readonly key:

@@ -18,6 +18,7 @@ import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
 import { actor, failureText, workloadCaptions } from "./workload-captions";
 import { kubeletCallCaptions } from "./kubelet-calls";
+import { autoscalerCaptions } from "./autoscaler-captions";
 import { mechanismCaptions } from "./mechanism-captions";
 import { masterCaptions } from "./masters";
 import { storageCaptions } from "./storage-captions";
@@ -100,6 +101,7 @@ const captionMessages: StoryMessages["captions"] = {
   ...startStopCaptions,
   ...masterCaptions,
   ...kubeletCallCaptions,
+  ...autoscalerCaptions,
   ...mechanismCaptions,
   ...trafficCaptions,
   ...workloadCaptions,
@@ -120,7 +122,10 @@ const captionMessages: StoryMessages["captions"] = {
     factor === 1
       ? `Die Disk von ${host} ist wieder so schnell wie zuvor.`
       : `Die Disk von ${host} ist jetzt ${decimalText(factor)}-mal so langsam.`,
-  "you-set-traffic": ({ rate }) => `Nutzer senden jetzt ${plural(rate, "Anfrage", "Anfragen")} pro Sekunde.`,
+  "you-set-traffic": ({ rate, fixed }) => [
+    `Nutzer senden jetzt ${plural(rate, "Anfrage", "Anfragen")} pro Sekunde.`,
+    fixed ? `${fixed} hat keinen Autoscaler.` : "",
+  ],
   "you-sent-users": ({ kind, name, rate }) =>
     `Nutzer senden jetzt ${rate === undefined ? "ihre Anfragen" : `${decimalText(rate)} Anfragen/s`} ` +
     `an ${kind === "URL" ? "die" : "den"} ${kind} ${name}.`,

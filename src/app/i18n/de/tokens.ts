@@ -1,10 +1,22 @@
 /** German messages for the tokens on the map, and for their actors' reasons. */
+import type { ScalingCalculation } from "../../../shared/contracts/autoscaling";
 import type { Translations } from "../text";
 
 const setReason =
   (age: string) =>
   (want: number, before?: number): string =>
     `${age} ReplicaSet ${before === undefined ? "will" : `${before} →`} ${want}`;
+
+const LIMITS = { min: "min.", max: "max.", rate: "Limit", window: "hält" };
+
+export const calculationText = ({ formula, needed, limit, replicas }: ScalingCalculation): string =>
+  [
+    needed !== undefined &&
+      `${formula ? `${formula[0]} × ${formula[1]} ÷ ${formula[2]} →` : "braucht"} ${needed}`,
+    limit && `${LIMITS[limit]} ${replicas}`,
+  ]
+    .filter(Boolean)
+    .join(", ");
 
 export const tokens: Pick<Translations["text"], "tokens"> = {
   tokens: {
@@ -26,6 +38,7 @@ export const tokens: Pick<Translations["text"], "tokens"> = {
       "tied-node": (node) => `Gleichstand: ${node}`,
       "only-node": (node) => `nur ${node} passt`,
       expired: (seconds) => `seit ${seconds} s NotReady`,
+      autoscaler: calculationText,
       "no-node": "kein Node passt",
       "new-template": "das Template ist neu",
       "own-pod": "dieser Pod gehört mir",

@@ -20,6 +20,7 @@ import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
 import { actor, failureText, workloadCaptions } from "./workload-captions";
 import { kubeletCallCaptions } from "./kubelet-calls";
+import { autoscalerCaptions } from "./autoscaler-captions";
 import { mechanismCaptions } from "./mechanism-captions";
 import { masterCaptions } from "./masters";
 import { blamed, causes } from "./caption-causes";
@@ -119,6 +120,7 @@ const captionMessages: StoryMessages["captions"] = {
   ...startStopCaptions,
   ...masterCaptions,
   ...kubeletCallCaptions,
+  ...autoscalerCaptions,
   ...mechanismCaptions,
   ...trafficCaptions,
   ...workloadCaptions,
@@ -139,7 +141,10 @@ const captionMessages: StoryMessages["captions"] = {
     factor === 1
       ? `The disk of ${host} is fast again.`
       : `The disk of ${host} is now ${factor} times slower.`,
-  "you-set-traffic": ({ rate }) => `Users now send ${rate} requests per second.`,
+  "you-set-traffic": ({ rate, fixed }) => [
+    `Users now send ${rate} requests per second.`,
+    fixed ? `${fixed} has no autoscaler.` : "",
+  ],
   "you-sent-users": ({ kind, name, rate }) =>
     `Users now send ${rate === undefined ? "their requests" : `${rate} requests per second`} to the ${kind} ${name}.`,
   "you-typed": ({ line, byLesson = false, byMouse = false, noMajority }) =>

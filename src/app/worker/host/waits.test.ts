@@ -65,12 +65,13 @@ class Player {
 
 it("counts down to an autoscaler's decisions, and leaves an idle one in real time", () => {
   const player = new Player();
-  player.play(AUTOSCALE);
+  expect(player.play(AUTOSCALE).events).toEqual(["autoscaler-set", "autoscaler", "autoscaler-keeps"]);
   player.expectRealTime([7, 7, 7]);
   const up = player.play(traffic(100));
   expect(up.events.slice(0, 3)).toEqual(["you-set-traffic", "autoscaler", "deployment-scaled"]);
+  expect(up.events.at(-1)).toBe("autoscaler-keeps");
   const down = player.play(traffic(10));
-  expect(down.events.join()).toMatch(/scale-down.*deployment-scaled/);
+  expect(down.events.join()).toMatch(/autoscaler-keeps,scale-down.*deployment-scaled.*autoscaler-keeps$/);
   expect(Math.max(up.waitedMs, down.waitedMs)).toBeLessThan(20_000);
   player.expectRealTime([7, 7, 7]);
 });

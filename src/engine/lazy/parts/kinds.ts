@@ -9,6 +9,8 @@ import { lazyVersions } from "../../../scene/versions/lazy-versions";
 import { lazyRollouts } from "../../../scene/rollouts/lazy-rollouts";
 import { Openings } from "../../../scene/rollouts/openings";
 import { Rollouts } from "../../../scene/rollouts/rollouts";
+import { lazyPodCpu } from "../../../scene/views/lazy-pod-cpu";
+import { addPodCpu } from "../../../scene/views/pod-cpu";
 import { lazyWaits } from "../../../scene/waits/lazy-waits";
 import { WorkloadWaits } from "../../../scene/waits/workload-waits";
 import { lazyMechanismNarration } from "../../../scene/narration/lazy-mechanism-narration";
@@ -112,6 +114,7 @@ lazyPolicyNarration.provide({
   whyStopped,
 });
 lazyVersions.provide(clusterVersionsOf);
+lazyPodCpu.provide(addPodCpu);
 lazyWaits.provide((cluster) => new WorkloadWaits(cluster));
 lazyRollouts.provide({
   openings: (recorded) => new Openings(recorded),

@@ -81,7 +81,7 @@ export function* evaluateMetric(
     : { averageMilli: milliValue(target.averageValue ?? "0") };
   const proposal = calculate({ ...common, resource, container, goal, uses: uses.value });
   if (!proposal.ok) return failed(proposal.error);
-  const { utilization, averageMilli } = proposal.value;
+  const { utilization, averageMilli, formula } = proposal.value;
   const current = {
     ...(utilization === undefined ? {} : { averageUtilization: utilization }),
     averageValue: formatMilli(averageMilli),
@@ -92,5 +92,5 @@ export function* evaluateMetric(
     metric.type === "Resource"
       ? { type: "Resource", resource: { name: resource, current } }
       : { type: "ContainerResource", containerResource: { name: resource, container, current } };
-  return ok({ replicas: proposal.value.replicas, name, status });
+  return ok({ replicas: proposal.value.replicas, name, status, formula });
 }

@@ -2,6 +2,7 @@
  * Applies stabilization windows, rate policies and bounds to a recommendation
  * (`pkg/controller/podautoscaler/horizontal.go` normalizeDesiredReplicas…). Pure, except for the history passed in.
  */
+import type { ScalingCalculation } from "../../../shared/contracts/autoscaling";
 import type { HorizontalPodAutoscaler, HpaScalingRules } from "../../api/types";
 import type { Process } from "../../../machine/kernel/process";
 import { MINUTE, SECOND, type Micros } from "../../../machine/kernel/time";
@@ -14,6 +15,8 @@ const SCALE_UP_MINIMUM = 4;
 export interface ScaleHistory {
   /** The target's pod selector, known after the first sync. */
   selector?: string;
+  /** The calculation behind the last write. Only the scene reads it. */
+  lastScale?: ScalingCalculation;
   /** Earlier replica counts proposed by the metrics. */
   recommendations: { readonly at: Micros; readonly replicas: number }[];
   /** Scale-up and scale-down events. */
@@ -35,6 +38,7 @@ export interface Finding {
 export interface Limited {
   readonly replicas: number;
   readonly findings: readonly Finding[];
+  readonly limit: ScalingCalculation["limit"];
 }
 
 const READY: Finding = {
@@ -59,6 +63,13 @@ const TOO_MANY = limited("TooManyReplicas", "more than the maximum replica count
 const UP_LIMIT = limited("ScaleUpLimit", "increasing faster than the maximum scale rate");
 const DOWN_LIMIT = limited("ScaleDownLimit", "decreasing faster than the maximum scale rate");
 
+const LIMITS: ReadonlyMap<Finding, Limited["limit"]> = new Map([
+  [TOO_FEW, "min"],
+  [TOO_MANY, "max"],
+  [UP_LIMIT, "rate"],
+  [DOWN_LIMIT, "rate"],
+]);
+
 /** Stabilizes and limits the desired replica count. */
 export function limit(
   { spec }: HorizontalPodAutoscaler,
@@ -82,7 +93,11 @@ export function limit(
     spec.behavior === undefined
       ? plainBounds(current, replicas, bounds)
       : behaviourBounds(memory, current, replicas, now, bounds, scaleUp ?? {}, scaleDown ?? {});
-  return { replicas: bounded.replicas, findings: [stable.finding, bounded.finding] };
+  return {
+    replicas: bounded.replicas,
+    findings: [stable.finding, bounded.finding],
+    limit: LIMITS.get(bounded.finding) ?? (replicas === wanted ? undefined : "window"),
+  };
 }
 
 interface Step {

@@ -1,4 +1,5 @@
 /** Custom and external metrics (`pkg/controller/podautoscaler/{replica_calculator,metrics/client}.go`). */
+import type { ScalingFormula } from "../../../shared/contracts/autoscaling";
 import { at, recordsIn, textIn } from "../../../shared/data/record";
 import { err, ok, type Result } from "../../../shared/result";
 import { formatMilli, milliValue, quantityProblem } from "../../api/notation/quantity";
@@ -16,6 +17,7 @@ export interface MetricProposal {
   readonly replicas: number;
   readonly name: string;
   readonly status: HpaMetricStatus;
+  readonly formula?: ScalingFormula | undefined;
 }
 
 interface Scaled {

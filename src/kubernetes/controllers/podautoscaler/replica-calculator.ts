@@ -3,6 +3,7 @@
  * (`pkg/controller/podautoscaler/{replica_calculator,metrics/utilization}.go`). Pure. Amounts are in milli-units of
  * cores or bytes.
  */
+import type { ScalingFormula } from "../../../shared/contracts/autoscaling";
 import { err, ok, type Result } from "../../../shared/result";
 import { podCondition } from "../../api/objects/meta";
 import { hasPodLevelRequests, specRequests } from "../../api/objects/pod-requests";
@@ -49,6 +50,8 @@ export interface Proposal {
   /** A percentage of requests; undefined for average value targets. */
   readonly utilization: number | undefined;
   readonly averageMilli: number;
+  /** Set if `replicas` is its result. */
+  readonly formula?: ScalingFormula;
 }
 
 interface Groups {
@@ -72,9 +75,16 @@ export function calculate(input: CalculatorInput): Result<Proposal, string> {
   const now = ratioOf();
   const measured = { utilization: utilizationOf(uses, requests.value, goal), averageMilli: average(uses) };
   const propose = (n: number): Result<Proposal, string> => ok({ replicas: n, ...measured });
+  const proposeFor = (count: number): Result<Proposal, string> => {
+    const usage = utilizationOf(uses, requests.value, goal) ?? 0;
+    const formula = "utilization" in goal && {
+      formula: [count, usage, goal.utilization, count > groups.ready] as const,
+    };
+    return ok({ replicas: Math.ceil(ratioOf() * count), ...measured, ...formula });
+  };
   const withUnready = groups.unready.length > 0 && now > 1;
   if (!withUnready && groups.missing.length === 0) {
-    return propose(isWithin(tolerance, now) ? replicas : Math.ceil(now * groups.ready));
+    return isWithin(tolerance, now) ? propose(replicas) : proposeFor(groups.ready);
   }
   if (groups.missing.length > 0 && now !== 1) {
     for (const name of groups.missing)
@@ -84,7 +94,9 @@ export function calculate(input: CalculatorInput): Result<Proposal, string> {
   const then = ratioOf();
   if (isWithin(tolerance, then) || (now < 1 && then > 1) || (now > 1 && then < 1)) return propose(replicas);
   const wanted = Math.ceil(then * uses.size);
-  return propose((then < 1 && wanted > replicas) || (then > 1 && wanted < replicas) ? replicas : wanted);
+  return (then < 1 && wanted > replicas) || (then > 1 && wanted < replicas)
+    ? propose(replicas)
+    : proposeFor(uses.size);
 }
 
 export function isWithin({ up, down }: Tolerance, r: number): boolean {

@@ -2,6 +2,7 @@
  * One sync of an autoscaler: evaluates its metrics and scales the target
  * (`pkg/controller/podautoscaler/horizontal.go` reconcileAutoscaler).
  */
+import type { ScalingCalculation } from "../../../shared/contracts/autoscaling";
 import { compareText } from "../../../shared/text/compare";
 import { deepEqual } from "../../../shared/data/deep-equal";
 import { klogS } from "../../api/klog";
@@ -31,8 +32,7 @@ interface Draft {
 }
 
 /** The combined result of an autoscaler's metrics. */
-interface Computed {
-  readonly replicas: number;
+interface Computed extends Pick<MetricProposal, "replicas" | "formula"> {
   /** The metric that proposed this count. */
   readonly name: string;
   readonly statuses: HpaMetricStatus[];
@@ -117,7 +117,8 @@ export class AutoscalerSync {
       this.#reportLoop(draft, current, current, "ScalingActive");
       return;
     }
-    const { replicas, reason } = wanted;
+    const { reason, ...calculation } = wanted;
+    const { replicas } = calculation;
     this.#reportLoop(draft, replicas, current);
     this.#tools.engine.decide(
       objectKey(hpa),
@@ -129,6 +130,7 @@ export class AutoscalerSync {
       draft.status = { ...draft.status, currentReplicas: current, desiredReplicas: current };
       return;
     }
+    memory.lastScale = calculation;
     yield* this.#rescale(draft, memory, found.value, replicas, reason);
   }
 
@@ -138,7 +140,7 @@ export class AutoscalerSync {
     memory: ScaleHistory,
     scale: Scale,
     current: number,
-  ): Task<{ replicas: number; reason: string } | undefined> {
+  ): Task<(ScalingCalculation & { readonly reason: string }) | undefined> {
     const { hpa } = draft;
     const { minReplicas = 1, maxReplicas } = hpa.spec;
     if (current === 0) {
@@ -147,20 +149,29 @@ export class AutoscalerSync {
       return { replicas: 0, reason: "" };
     }
     if (current > maxReplicas) {
-      return { replicas: maxReplicas, reason: "Current number of replicas above Spec.MaxReplicas" };
+      return {
+        replicas: maxReplicas,
+        limit: "max",
+        reason: "Current number of replicas above Spec.MaxReplicas",
+      };
     }
     if (current < minReplicas) {
-      return { replicas: minReplicas, reason: "Current number of replicas below Spec.MinReplicas" };
+      return {
+        replicas: minReplicas,
+        limit: "min",
+        reason: "Current number of replicas below Spec.MinReplicas",
+      };
     }
     memory.selector = scale.status?.selector ?? "";
     if (this.#isAmbiguous(draft, memory.selector)) return undefined;
     const computed = yield* this.#computeMetrics(draft, scale, current);
     if (computed === undefined) return undefined;
     draft.status = { ...draft.status, currentMetrics: computed.statuses };
-    const { replicas, findings } = limit(hpa, memory, current, computed.replicas, this.#tools.process.now);
+    const { replicas: needed, formula } = computed;
+    const { findings, ...limited } = limit(hpa, memory, current, needed, this.#tools.process.now);
     for (const { type, status, reason, message } of findings) this.#set(draft, type, status, reason, message);
-    const reason = replicas > current ? `${computed.name} above target` : "All metrics below target";
-    return { replicas, reason };
+    const reason = limited.replicas > current ? `${computed.name} above target` : "All metrics below target";
+    return { ...limited, needed, formula, reason };
   }
 
   /** Autoscalers whose selectors overlap do not scale on metrics. */
@@ -232,7 +243,7 @@ export class AutoscalerSync {
     if (best === undefined) return undefined;
     const text = `the HPA was able to successfully calculate a replica count from ${best.name}`;
     this.#set(draft, "ScalingActive", "True", "ValidMetricFound", text);
-    return { replicas: best.replicas, name: best.name, statuses };
+    return { replicas: best.replicas, formula: best.formula, name: best.name, statuses };
   }
 
   *#rescale(draft: Draft, memory: ScaleHistory, target: Target, replicas: number, reason: string): Task {

@@ -17,7 +17,7 @@ import type { Task } from "../../../machine/kernel/task";
 import { SECOND, type Micros } from "../../../machine/kernel/time";
 import type { ResourceMetrics } from "../../../machine/wire/resource-metrics";
 import { metricsApi } from "./lazy-api";
-import { UsageStore } from "./usage-store";
+import { lastScrapes, UsageStore } from "./usage-store";
 import { METRICS_SERVER_VERSION } from "./version";
 
 /** `--metric-resolution`, and the scrape timeout. */
@@ -90,6 +90,7 @@ class MetricsServer {
     for (;;) {
       const from = process.now;
       this.#store.store(yield* this.#scrapeAll());
+      lastScrapes.set(process.kernel, { process, store: this.#store });
       process.kernel.setQuiet(true);
       yield Math.max(1, RESOLUTION - (process.now - from));
     }

@@ -1,3 +1,5 @@
+import type { Kernel } from "../../../machine/kernel/kernel";
+import type { Process } from "../../../machine/kernel/process";
 import type { ContainerUsage, ResourceMetrics } from "../../../machine/wire/resource-metrics";
 
 /** Resource usage over a window. Times are in virtual microseconds. */
@@ -76,6 +78,9 @@ export class UsageStore {
     return found;
   }
 }
+
+/** The metrics-server that scraped last. Only the scene reads it from here. */
+export const lastScrapes = new WeakMap<Kernel, { readonly process: Process; readonly store: UsageStore }>();
 
 function pointOf({ startedAt, cpuTime, memoryBytes }: ContainerUsage, at: number): Point {
   return { at, startedAt, cpuTime, memoryBytes };

@@ -1,4 +1,4 @@
-/** Adds the captions about configuration, permissions and labels to the story, in the order of the facts. */
+/** Adds the captions about configuration, permissions, labels and autoscalers to the story, in the order of the facts. */
 import type { Cluster } from "../../../cluster/cluster";
 import type { Micros } from "../../../machine/kernel/time";
 import type { Fact } from "../../../machine/kernel/trace";
@@ -8,6 +8,7 @@ import type { CaptionView } from "../../model/captions";
 import type { Wait } from "../../model/timers";
 import { MAX_FACT_AGE } from "../caption-causes";
 import { withOrigin } from "../captions";
+import { AutoscalerCaptions } from "./autoscaler-captions";
 import { ConfigCaptions } from "./config-captions";
 import { labelCaption } from "./label-caption";
 import { observationsOf, type Observation } from "./observations";
@@ -17,6 +18,7 @@ export class MechanismCaptions {
   readonly #cluster: Cluster;
   readonly #config: ConfigCaptions;
   readonly #requests: RequestCaptions;
+  readonly #autoscalers: AutoscalerCaptions;
   readonly #observations: readonly Observation[];
   #lastTaken = 0;
   #last = { fact: -1, count: 0 };
@@ -25,12 +27,15 @@ export class MechanismCaptions {
     this.#cluster = cluster;
     this.#config = new ConfigCaptions(cluster);
     this.#requests = new RequestCaptions(cluster);
+    this.#autoscalers = new AutoscalerCaptions(cluster);
     this.#observations = observationsOf(cluster.kernel);
   }
 
   get hasPending(): boolean {
     return (
-      this.#nextObservation !== undefined || (this.#requests.dueAt ?? Infinity) <= this.#cluster.kernel.now
+      this.#nextObservation !== undefined ||
+      this.#autoscalers.hasDue ||
+      (this.#requests.dueAt ?? Infinity) <= this.#cluster.kernel.now
     );
   }
 
@@ -46,7 +51,8 @@ export class MechanismCaptions {
   }
 
   /** Call for every fact, in order. A caption that the fact already has is kept. */
-  revise(fact: Fact, caption: CaptionView | undefined, isRecent: boolean): CaptionView | undefined {
+  revise(fact: Fact, own: CaptionView | undefined, isRecent: boolean): CaptionView | undefined {
+    const caption = this.#autoscalers.revise(fact, own, isRecent);
     if (fact.kind !== "object" || fact.at < this.#cluster.openedAt) return caption;
     const sentence =
       this.#config.written(fact) ?? (isRecent ? labelCaption(this.#cluster.recorded, fact.data) : undefined);
@@ -68,6 +74,9 @@ export class MechanismCaptions {
         captions.push(...this.#after(observation.afterFact, observation.at, this.#sentenceOf(observation)));
       } else break;
     }
+    if (next === Infinity)
+      for (const result of this.#autoscalers.takeDue())
+        captions.push(...this.#after(trace.lastFact, now, result));
     return captions;
   }
 

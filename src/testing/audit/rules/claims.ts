@@ -24,6 +24,7 @@ import {
   type Check,
   type Claims,
 } from "./claim-checks";
+import { AUTOSCALER_CLAIMS } from "./autoscaler-claims";
 import { CONFIGURATION_CLAIMS } from "./configuration-claims";
 import { problemContradiction } from "./problems";
 
@@ -314,6 +315,7 @@ export const CLAIMS: Claims = {
   "policy-made": { ...written, holds: named("NetworkPolicy", "exists") },
   "policy-gone": { ...written, holds: gone("NetworkPolicy") },
   "objects-written": written,
+  ...AUTOSCALER_CLAIMS,
   ...CONFIGURATION_CLAIMS,
 
   "users-unserved": TRAFFIC,

@@ -1,6 +1,7 @@
 /** Values for each caption key: one entry for each wording that has a meaning of its own. */
 import type { Problem } from "../../../scene/model/problems";
 import type { CaptionKey, CaptionMessages } from "../../../scene/narration/caption-messages";
+import { AUTOSCALER_DETAILS, AUTOSCALER_SAMPLES } from "./autoscaler-samples";
 import { CONFIGURATION_SAMPLES } from "./configuration-samples";
 import { STORAGE_SAMPLES } from "./problem-samples";
 
@@ -57,7 +58,7 @@ export const CAPTION_SAMPLES: { readonly [Key in CaptionKey]: readonly CaptionMe
   "you-removed-master": [MASTER],
   "you-replaced-master": [MASTER],
   "you-slowed-disk": [20, 1].map((factor) => ({ ...MASTER, factor })),
-  "you-set-traffic": [{ rate: 20 }],
+  "you-set-traffic": [{ rate: 20 }, { rate: 20, fixed: name }],
   "you-sent-users": [{ kind: "Service", name, rate: 20 }],
   "you-typed": [{ line: "kubectl get pods" }, { line: "kubectl get pods", byLesson: true, noMajority: true }],
   "you-sent": [{ client: "", method: "GET", path: "/api" }],
@@ -242,10 +243,11 @@ export const CAPTION_SAMPLES: { readonly [Key in CaptionKey]: readonly CaptionMe
     data,
   })),
 
+  ...AUTOSCALER_SAMPLES,
   ...CONFIGURATION_SAMPLES,
 
   "deployment-made": [{ name, want: 3 }],
-  "deployment-scaled": [{ name, before: 3, want: 4 }],
+  "deployment-scaled": [{}, ...AUTOSCALER_DETAILS].map((detail) => ({ name, before: 3, want: 4, ...detail })),
   "deployment-image": [
     UPDATE,
     { ...UPDATE, update: "rollback", isRollback: true },

@@ -12,6 +12,7 @@ import type { StageGeometry } from "../wires/routes";
 
 export function reasonText(reason: ActorReason): string {
   const words = text.tokens.reasons;
+  if (reason.key === "autoscaler") return words.autoscaler(reason);
   if ("have" in reason) return words[reason.key](reason.want, reason.have);
   if ("want" in reason) return words[reason.key](reason.want, reason.before);
   if ("node" in reason) return words[reason.key](reason.node);

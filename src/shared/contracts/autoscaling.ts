@@ -1,0 +1,17 @@
+/** How an autoscaler arrived at a number of replicas. */
+
+/**
+ * `pods` × `usage` ÷ `target`, rounded up. These two are percentages of the pods' requests. With `isAssumed`, `usage`
+ * includes a cautious assumption for pods without metrics.
+ */
+export type ScalingFormula = readonly [pods: number, usage: number, target: number, isAssumed?: boolean];
+
+export interface ScalingCalculation {
+  readonly replicas: number;
+  /** What the metrics ask for. Absent if the count was out of range, which the autoscaler corrects without them. */
+  readonly needed?: number;
+  /** Absent for a target that is no utilization, and if the usage is within the tolerance. */
+  readonly formula?: ScalingFormula | undefined;
+  /** Why `replicas` differs from `needed`: a bound, a limit on the rate, or the stabilization window. */
+  readonly limit?: "min" | "max" | "rate" | "window" | undefined;
+}
