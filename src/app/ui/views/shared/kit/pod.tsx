@@ -13,6 +13,7 @@ import { Countdown, nextBackoff, retryText } from "./backoff";
 import { Value } from "./card";
 import { podChange, useSceneBefore } from "./changes";
 import type { Size } from "./geometry";
+import { PodCpu } from "./pod-cpu";
 import { useShowsNamespaces } from "./pod-namespaces";
 import {
   isAbnormal,
@@ -256,6 +257,7 @@ export const Pod = memo(function Pod({
         <Face {...face} level={level === "tile" ? "card" : level} size={size} />
       )}
       {children}
+      {!isGone && level !== "dot" && lookOf(pod, truth) === "ready" && <PodCpu pod={pod} />}
       {hasOwnDescription && !isGone && <Unshown facts={[podTitle(pod, truth)]} />}
     </button>
   );
