@@ -25,3 +25,8 @@ export function relabelEffects(values: MechanismMessages["pods-relabeled"]): Rel
     gained: joins.length + (adoptedBy ? 1 : 0),
   };
 }
+
+export const withDetail = (
+  sentence: string,
+  detail: string | undefined,
+): string | readonly [string, string] => (detail ? [sentence, detail] : sentence);

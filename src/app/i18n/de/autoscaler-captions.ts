@@ -2,7 +2,8 @@
 import type { OfAutoscaler } from "../../../scene/narration/autoscaler-messages";
 import type { AutoscalerCaptions } from "../en/autoscaler-captions";
 import { plural } from "./plural";
-import { calculationText } from "./tokens";
+import { calculationText } from "../calculation";
+import { calculationWords } from "./tokens";
 
 const OVERRIDES = {
   min: "stellt sein Minimum wieder her",
@@ -16,7 +17,7 @@ export const autoscalerDetail = ({ calculation, override }: OfAutoscaler): strin
   override
     ? `Der Autoscaler ${OVERRIDES[override]}.`
     : calculation?.formula
-      ? `Pods × Nutzung ÷ Ziel, aufgerundet: ${calculationText(calculation)}.` +
+      ? `Pods × Nutzung ÷ Ziel, aufgerundet: ${calculationText(calculation, calculationWords)}.` +
         (calculation.formula[3] ? " Für Pods ohne Messwert nimmt er eine Nutzung an." : "")
       : "";
 

@@ -1,5 +1,4 @@
 /** German messages for the tokens on the map, and for their actors' reasons. */
-import type { ScalingCalculation } from "../../../shared/contracts/autoscaling";
 import type { Translations } from "../text";
 
 const setReason =
@@ -7,16 +6,8 @@ const setReason =
   (want: number, before?: number): string =>
     `${age} ReplicaSet ${before === undefined ? "will" : `${before} →`} ${want}`;
 
-const LIMITS = { min: "min.", max: "max.", rate: "Limit", window: "hält" };
-
-export const calculationText = ({ formula, needed, limit, replicas }: ScalingCalculation): string =>
-  [
-    needed !== undefined &&
-      `${formula ? `${formula[0]} × ${formula[1]} ÷ ${formula[2]} →` : "braucht"} ${needed}`,
-    limit && `${LIMITS[limit]} ${replicas}`,
-  ]
-    .filter(Boolean)
-    .join(", ");
+/** The words in an autoscaler's calculation. */
+export const calculationWords = { needs: "braucht", min: "min.", max: "max.", rate: "Limit", window: "hält" };
 
 export const tokens: Pick<Translations["text"], "tokens"> = {
   tokens: {
@@ -38,7 +29,6 @@ export const tokens: Pick<Translations["text"], "tokens"> = {
       "tied-node": (node) => `Gleichstand: ${node}`,
       "only-node": (node) => `nur ${node} passt`,
       expired: (seconds) => `seit ${seconds} s NotReady`,
-      autoscaler: calculationText,
       "no-node": "kein Node passt",
       "new-template": "das Template ist neu",
       "own-pod": "dieser Pod gehört mir",
@@ -46,6 +36,7 @@ export const tokens: Pick<Translations["text"], "tokens"> = {
       "no-heartbeat": "kein Heartbeat",
       "no-leader": "kein Leader antwortet",
     },
+    calculation: calculationWords,
     replicated: (have, all) => `${have} von ${all} Kopien`,
     asBefore: "Dieselben Schritte wie zuvor …",
     replay: "Noch einmal erklären",

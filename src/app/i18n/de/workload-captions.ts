@@ -13,6 +13,7 @@ import { controllerName } from "../controllers";
 import type { CaptionFormatter, CaptionLines } from "../en/story";
 import type { WorkloadCaptions } from "../en/workload-captions";
 import { autoscalerDetail } from "./autoscaler-captions";
+import { withDetail } from "../caption-lines";
 import { nameList } from "../name-list";
 import { exactSpanText } from "../units";
 import { plural } from "./plural";
@@ -118,10 +119,11 @@ const made: Formatter<"workload-made"> = ({ kind, name, want, by }) =>
     ? [`${has(by)} ${accusative(kind)} ${name} erstellt.`, PURPOSES[kind ?? ""] ?? ""]
     : `${wants(by)} ${plural(want, "Replica", "Replicas")} von ${name}.`;
 
-const scaled: Formatter<"workload-scaled"> = ({ name, want, before, by, ...rest }, byAutoscaler) => [
-  `${name}: ${wants(byAutoscaler ? AUTOSCALER : by)} jetzt ${plural(want, "Pod", "Pods")} statt ${before}.`,
-  autoscalerDetail(rest),
-];
+const scaled: Formatter<"workload-scaled"> = ({ name, want, before, by, ...rest }, byAutoscaler) =>
+  withDetail(
+    `${name}: ${wants(byAutoscaler ? AUTOSCALER : by)} jetzt ${plural(want, "Pod", "Pods")} statt ${before}.`,
+    autoscalerDetail(rest),
+  );
 
 const updated: Formatter<"workload-updated"> = ({
   name,

@@ -1,7 +1,8 @@
 /** English captions about autoscalers. */
 import type { AutoscalerMessages, OfAutoscaler } from "../../../scene/narration/autoscaler-messages";
 import type { CaptionFormatter, CaptionLines } from "./story";
-import { calculationText } from "./tokens";
+import { calculationText } from "../calculation";
+import { calculationWords } from "./tokens";
 import { plural } from "./plural";
 
 export type AutoscalerCaptions = {
@@ -21,7 +22,7 @@ export const autoscalerDetail = ({ calculation, override }: OfAutoscaler): strin
   override
     ? `The autoscaler ${OVERRIDES[override]}.`
     : calculation?.formula
-      ? `Pods × usage ÷ target, rounded up: ${calculationText(calculation)}.` +
+      ? `Pods × usage ÷ target, rounded up: ${calculationText(calculation, calculationWords)}.` +
         (calculation.formula[3] ? " For pods without metrics, it assumes a usage." : "")
       : "";
 

@@ -1,21 +1,12 @@
 /** English messages for the tokens on the map, and for their actors' reasons. */
-import type { ScalingCalculation } from "../../../shared/contracts/autoscaling";
 
 const setReason =
   (age: string) =>
   (want: number, before?: number): string =>
     `${age} ReplicaSet ${before === undefined ? "wants" : `${before} →`} ${want}`;
 
-const LIMITS = { min: "min", max: "max", rate: "limit", window: "held at" };
-
-export const calculationText = ({ formula, needed, limit, replicas }: ScalingCalculation): string =>
-  [
-    needed !== undefined &&
-      `${formula ? `${formula[0]} × ${formula[1]} ÷ ${formula[2]} →` : "needs"} ${needed}`,
-    limit && `${LIMITS[limit]} ${replicas}`,
-  ]
-    .filter(Boolean)
-    .join(", ");
+/** The words in an autoscaler's calculation. */
+export const calculationWords = { needs: "needs", min: "min", max: "max", rate: "limit", window: "held at" };
 
 export const tokens = {
   tokens: {
@@ -37,7 +28,6 @@ export const tokens = {
       "tied-node": (node: string) => `${node} wins a tie`,
       "only-node": (node: string) => `only ${node} fits`,
       expired: (seconds: number) => `NotReady for ${seconds} s`,
-      autoscaler: calculationText,
       "no-node": "no node fits",
       "new-template": "the template is new",
       "own-pod": "this pod is mine",
@@ -45,6 +35,7 @@ export const tokens = {
       "no-heartbeat": "no heartbeat",
       "no-leader": "no leader responds",
     },
+    calculation: calculationWords,
     replicated: (have: number, all: number) => `${have} of ${all} copies`,
     asBefore: "The same steps as before…",
     replay: "Explain again",

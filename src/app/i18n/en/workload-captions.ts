@@ -11,6 +11,7 @@ import { HELD_UPDATES } from "../caption-cause";
 import { problemMessage } from "../closing-caption";
 import { controllerName } from "../controllers";
 import { autoscalerDetail } from "./autoscaler-captions";
+import { withDetail } from "../caption-lines";
 import { nameList } from "../name-list";
 import { exactSpanText } from "../units";
 import { plural } from "./plural";
@@ -124,11 +125,12 @@ const made: Formatter<"workload-made"> = ({ kind, name, want, by }) =>
     ? [`${actor(by)} created the ${kind} ${name}.`, PURPOSES[kind ?? ""] ?? ""]
     : `${actor(by)} requested ${plural(want, "replica")} of ${titled(name, kind)}.`;
 
-const scaled: Formatter<"workload-scaled"> = ({ kind, name, want, before, by, ...rest }, byAutoscaler) => [
-  `${actor(byAutoscaler ? AUTOSCALER : by)} scaled ${titled(name, kind)} from ${before} to ` +
-    `${plural(want, kind === "Job" ? "parallel pod" : "replica")}.`,
-  autoscalerDetail(rest),
-];
+const scaled: Formatter<"workload-scaled"> = ({ kind, name, want, before, by, ...rest }, byAutoscaler) =>
+  withDetail(
+    `${actor(byAutoscaler ? AUTOSCALER : by)} scaled ${titled(name, kind)} from ${before} to ` +
+      `${plural(want, kind === "Job" ? "parallel pod" : "replica")}.`,
+    autoscalerDetail(rest),
+  );
 
 const updated: Formatter<"workload-updated"> = ({
   name,

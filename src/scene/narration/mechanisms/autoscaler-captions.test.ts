@@ -20,7 +20,7 @@ class Story {
   readonly builder: SceneBuilder;
 
   constructor(traffic: number) {
-    this.world = new ClusterHarness({ masters: 1, workers: 3, workload: "web", traffic });
+    this.world = new ClusterHarness({ masters: 1, workers: 3, workload: "web", traffic }, { rounds: true });
     this.world.run(35 * SECOND);
     this.builder = new SceneBuilder(this.world.cluster);
   }

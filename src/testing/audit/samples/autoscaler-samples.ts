@@ -1,11 +1,12 @@
 /** Values for each wording of the captions about autoscalers. */
 import type { AutoscalerMessages, OfAutoscaler } from "../../../scene/narration/autoscaler-messages";
+import { AUTOSCALER } from "../../../shared/contracts/components";
 
 const name = "web";
 
-export const AUTOSCALER_DETAILS: readonly OfAutoscaler[] = [
-  { calculation: { replicas: 4, needed: 4, formula: [3, 62, 50] } },
-  { calculation: { replicas: 4, needed: 5, formula: [3, 82, 50, true], limit: "max" } },
+export const AUTOSCALER_DETAILS: readonly (OfAutoscaler & { readonly by?: string })[] = [
+  { by: AUTOSCALER, calculation: { replicas: 4, needed: 4, formula: [3, 62, 50] } },
+  { by: AUTOSCALER, calculation: { replicas: 4, needed: 5, formula: [3, 82, 50, true], limit: "max" } },
   ...(["min", "max", "certain", "possible", "disabled"] as const).map((override) => ({ override })),
 ];
 

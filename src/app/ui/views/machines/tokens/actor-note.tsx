@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import type { ActorReason, Flight, Leg } from "../../../../../shared/contracts/flights";
 import { firstPart } from "../../../../../shared/text/path";
+import { calculationText } from "../../../../i18n/calculation";
 import { withShortNames } from "../../../../i18n/short-names";
 import { text } from "../../../../i18n/text";
 import { listsOf, useCluster } from "../../../core/scene/cluster-store";
@@ -12,7 +13,7 @@ import type { StageGeometry } from "../wires/routes";
 
 export function reasonText(reason: ActorReason): string {
   const words = text.tokens.reasons;
-  if (reason.key === "autoscaler") return words.autoscaler(reason);
+  if (reason.key === "autoscaler") return calculationText(reason, text.tokens.calculation);
   if ("have" in reason) return words[reason.key](reason.want, reason.have);
   if ("want" in reason) return words[reason.key](reason.want, reason.before);
   if ("node" in reason) return words[reason.key](reason.node);
