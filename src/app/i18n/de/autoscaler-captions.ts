@@ -10,7 +10,7 @@ const OVERRIDES = {
   max: "stellt sein Maximum wieder her",
   certain: "wird das überschreiben",
   possible: "hat das letzte Wort",
-  disabled: "ist bei 0 abgeschaltet",
+  disabled: "ist jetzt abgeschaltet",
 };
 
 export const autoscalerDetail = ({ calculation, override }: OfAutoscaler): string =>

@@ -14,7 +14,7 @@ const OVERRIDES = {
   max: "will restore its maximum",
   certain: "will override this",
   possible: "has the final say",
-  disabled: "is disabled at 0",
+  disabled: "is now disabled",
 };
 
 /** The detail of a changed number of replicas. */

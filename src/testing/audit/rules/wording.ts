@@ -11,6 +11,7 @@ import type { Disagreement } from "./rule";
 /** The names and numbers that a key's sentences may have besides their values. */
 const CONSTANTS: { readonly [Key in CaptionKey | ProblemKey]?: string } = {
   "addons-installed": "add-ons",
+  "autoscaler-keeps": "metrics-server",
   "claim-held": "kubernetes.io/pvc-protection",
   "volume-held": "kubernetes.io/pv-protection",
   "component-exited": "10 20",
