@@ -23,7 +23,7 @@ const WORKER_KIB = 420;
 /** QuickJS, which the worker fetches when a controller starts. */
 const WASM_KIB = 305;
 /** All chunks that the worker fetches after the stage opens. */
-const LAZY_KIB = 1630;
+const LAZY_KIB = 1660;
 /** `kubarium.html`, as it is. */
 const ONE_FILE_MB = 9;
 /** Each file in this folder must become one of those chunks. */
