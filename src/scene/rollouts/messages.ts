@@ -5,7 +5,7 @@ export type HookChange = "added" | "removed";
 
 interface OfRollout {
   readonly name: string;
-  /** The label of the new image, unless the old pods have the same images. */
+  /** The label of the new version, unless the images stay the same. */
   readonly version?: string;
   /** The number of old pods that are ready. */
   readonly serving: number;
@@ -37,7 +37,7 @@ export interface RolloutMessages {
   };
 }
 
-/** What a closing beat says about the rollout that it ends. */
+/** The values that a closing beat has if it ends a rollout. */
 export interface RolloutResult {
   readonly version?: string;
   readonly isRollback?: true;

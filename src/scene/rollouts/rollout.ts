@@ -1,10 +1,8 @@
 /** Follows one rollout through the frames, and finds the beats that report its failure and its end. */
 import type { Cluster } from "../../cluster/cluster";
 import { SECOND, type Micros } from "../../machine/kernel/time";
-import { parseImageReference } from "../../shared/kubernetes/image-reference";
 import { makeSentence, type Sentence } from "../captions/sentence";
 import { gapLogOf } from "../gap/recorder";
-import { imageVersionsOf } from "../loops/image-versions";
 import type { CaptionView } from "../model/captions";
 import type { PodRevision, PodView } from "../model/pods";
 import type { WorkloadView } from "../model/workloads";
@@ -69,7 +67,6 @@ export class Rollout {
   #counts: { readonly at: Micros; readonly counts: Counts }[] = [];
   /** Since when it is complete, and no old pod runs. */
   #stoppedAt: Micros | undefined;
-  #version: Pick<Counts, "version"> | undefined;
 
   constructor(cluster: Cluster, opening: Opening) {
     this.#cluster = cluster;
@@ -99,9 +96,9 @@ export class Rollout {
       all.filter(isStaying),
       (pod) => pod.revision ?? "new",
     );
-    this.#version ??= this.#versionOf(object, all);
+    const version = "edit" in this.opening.values ? undefined : workload.version?.label;
     const [serving, ready] = [old.filter(isServing).length, fresh.filter(isReady).length];
-    const shared = { name, ...this.#version, serving };
+    const shared = { name, ...(version && { version }), serving };
     const hasSpare =
       progress.state === "progressing" &&
       !object?.spec.minReadySeconds &&
@@ -161,22 +158,10 @@ export class Rollout {
     return cause ?? (isRecovering ? "crash" : undefined);
   }
 
-  #versionOf(object: Revised | undefined, all: readonly PodView[]): Pick<Counts, "version"> {
-    const pods = all.flatMap(({ uid, revision }) =>
-      revision === "old" ? (this.#cluster.recorded.podByUid(uid) ?? []) : [],
-    );
-    // The only old pod may be gone before any frame has shown it.
-    const { images } = this.opening.values;
-    const tag = "edit" in this.opening.values ? undefined : parseImageReference(images)?.tag;
-    if (!object || pods.length === 0) return tag ? { version: tag } : {};
-    const versions = imageVersionsOf({ object, replicaSets: [], pods });
-    const version = versions.get(object);
-    return version && pods.some((pod) => versions.get(pod) !== version) ? { version } : {};
-  }
-
   #endingOf({ id, kind, name, want, pods }: WorkloadView, { services, traffic }: VisibleState): Sentence {
     const { kernel, machines } = this.#cluster;
     const { isRollback, hook } = this.opening.values;
+    const version = this.#counts.at(-1)?.counts.version;
     const isUsed =
       traffic.requestsPerSecond > 0 &&
       services.get(traffic.service ?? "")?.pods?.some((uid) => pods.includes(uid));
@@ -184,7 +169,7 @@ export class Rollout {
     const failed = before === undefined ? undefined : machines.users.failures - before;
     const cause = failed ? userFailuresOf(this.#cluster).last : undefined;
     const rollout = {
-      ...this.#version,
+      ...(version && { version }),
       ...(isRollback && { isRollback }),
       ...(hook && { hook }),
       ...(failed !== undefined && { failed }),

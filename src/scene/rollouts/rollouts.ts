@@ -27,6 +27,9 @@ const FLAPS: ReadonlySet<CaptionKey> = new Set<CaptionKey>([
 const isOpening = (caption: CaptionView): caption is Opening =>
   caption.key === "deployment-image" || caption.key === "workload-updated";
 
+const isPlainCrash = ({ key, values }: CaptionView): boolean =>
+  key === "container-died" && values.reason !== "OOMKilled" && !values.probe && !values.isFault;
+
 export class Rollouts {
   readonly #cluster: Cluster;
   /** By the workload's ID. */
@@ -34,7 +37,7 @@ export class Rollouts {
   /** The last rollout to end, whose steps may still wait for the stage. */
   #ended: { readonly rollout: Rollout; readonly at: number } | undefined;
   /** The last failure that each rollout had a beat for. */
-  readonly #told = new WeakMap<Rollout, string>();
+  readonly #reported = new WeakMap<Rollout, string>();
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -83,10 +86,10 @@ export class Rollouts {
         // Only the closing beat has a diagnosis of a failing probe.
         const closes = stuck.failure !== "not-ready" && (subject === id || rollout.revisions.has(subject));
         if (closes) other = undefined;
-        if (closes || this.#told.get(rollout) !== news)
+        if (closes || this.#reported.get(rollout) !== news)
           beats.push(makeSentence("rollout-stuck", stuck, 2, [id]));
-        this.#told.set(rollout, news);
-      } else this.#told.delete(rollout);
+        this.#reported.set(rollout, news);
+      } else this.#reported.delete(rollout);
     }
     return other ? [other, ...beats] : beats;
   }
@@ -110,6 +113,8 @@ export class Rollouts {
     return [...this.#active.values()].some(({ stuck, revisions, services }) => {
       const own = uids.flatMap((uid) => revisions.get(uid) ?? revisions.get(ownerOf(uid)) ?? []);
       if (exited && isDeleting(exited)) return own.length > 0;
+      // The pod's status shows a plain crash only later, and the rollout's beat waits for that.
+      if (exited && isPlainCrash(caption) && own.includes("new")) return true;
       // Such pods join and leave their Service at each restart.
       if (stuck?.lacksProbe && (isStep(caption, own) || (FLAPS.has(key) && services.has(about[0] ?? ""))))
         return true;

@@ -145,7 +145,9 @@ describe("a broken release", () => {
   const STOPS = "A new pod (broken) crashes, so the rollout stops. 3 old pods keep serving.";
 
   it("says within 15 s that the old pods serve", () => {
-    const { line, pods } = play(release("broken"), 15_000).at(-1)!;
+    const story = play(release("broken"), 15_000);
+    const { line, pods } = story.at(-1)!;
+    expect(story.map(({ beat }) => beat.key)).toEqual(["deployment-image", "rollout-step", "rollout-stuck"]);
     expect([line, pods.find(({ tag }) => tag === "broken")?.look]).toEqual([STOPS, "crash"]);
     expect(ends(play(UNDO))).toEqual([
       "web is rolled back to the image kubarium/web:1.0.",
