@@ -22,7 +22,9 @@ const RECOVERY_TIME = 5 * SECOND;
 /** A node may still send requests to a pod for this long after its exit. The ending counts them. */
 const PROPAGATION_TIME = 1.5 * SECOND;
 
-const isStaying = ({ look, phase }: PodView): boolean => look !== "terminating" && phase !== "Failed";
+/** A pod that has ended, as in a node's shutdown, is replaced and stays only as a record. */
+const isStaying = ({ look, phase }: PodView): boolean =>
+  look !== "terminating" && phase !== "Failed" && phase !== "Succeeded";
 const isReady = ({ believedReady }: PodView): boolean => believedReady;
 const isServing = ({ believedReady, actual }: PodView): boolean => believedReady && actual === "ready";
 

@@ -77,8 +77,10 @@ function play(action: string | PageRequest, limitMs = 120_000): Shown[] {
 const release = (tag: string, workload = "deployment/web"): string =>
   `kubectl set image ${workload} web=kubarium/web:${tag}`;
 const UNDO = "kubectl rollout undo deployment/web";
-const patch = (fields: object): string =>
-  `kubectl patch deployment/web -p '${JSON.stringify({ spec: { template: { spec: { containers: [{ name: "web", ...fields }] } } } })}'`;
+function patch(fields: object): string {
+  const spec = { containers: [{ name: "web", ...fields }] };
+  return `kubectl patch deployment/web -p '${JSON.stringify({ spec: { template: { spec } } })}'`;
+}
 const lines = (story: readonly Shown[]): string[] => story.map(({ line }) => line);
 const ends = (story: readonly Shown[]) => [story[0]?.line, story.at(-1)?.line];
 
