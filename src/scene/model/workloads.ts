@@ -44,7 +44,7 @@ interface AutoscalerView {
   readonly max: number;
   /** Set if its only metric is CPU utilization: percent of the pods' requests. `usage` is absent until measured. */
   readonly cpu?: { readonly usage?: number; readonly target: number };
-  /** With `cpu`: the usage of each measured pod, by UID, in percent of its request. */
+  /** With `cpu`: each pod's usage in metrics-server, by UID. `cpu.usage` is then their mean. */
   readonly podCpu?: Readonly<Record<string, number>>;
   /** Set while its target has 0 replicas, which disables it. */
   readonly isDisabled?: true;

@@ -1,7 +1,7 @@
 /** The values of the captions about autoscalers. `name` is that of the workload. */
 import type { ScalingCalculation } from "../../shared/contracts/autoscaling";
 
-/** What an autoscaler adds to the caption of a changed number of replicas. */
+/** An autoscaler's part in the caption of a changed number of replicas. */
 export interface OfAutoscaler {
   /** Set if the autoscaler made the change. */
   readonly calculation?: ScalingCalculation;

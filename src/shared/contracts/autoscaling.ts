@@ -8,7 +8,7 @@ export type ScalingFormula = readonly [pods: number, usage: number, target: numb
 
 export interface ScalingCalculation {
   readonly replicas: number;
-  /** What the metrics ask for. Absent if the count was out of range, which the autoscaler corrects without them. */
+  /** The count that the metrics ask for. Absent if the count was out of range, which needs no metrics. */
   readonly needed?: number;
   /** Absent for a target that is no utilization, and if the usage is within the tolerance. */
   readonly formula?: ScalingFormula | undefined;

@@ -1,8 +1,9 @@
-/** German captions about autoscalers. */
+/** German captions about the users' load and autoscalers. */
 import type { OfAutoscaler } from "../../../scene/narration/autoscaler-messages";
 import type { AutoscalerCaptions } from "../en/autoscaler-captions";
 import { plural } from "./plural";
 import { calculationText } from "../calculation";
+import { withDetail } from "../caption-lines";
 import { calculationWords } from "./tokens";
 
 const OVERRIDES = {
@@ -24,6 +25,11 @@ export const autoscalerDetail = ({ calculation, override }: OfAutoscaler): strin
 const pods = (count: number): string => plural(count, "Pod", "Pods");
 
 export const autoscalerCaptions: AutoscalerCaptions = {
+  "you-set-traffic": ({ rate, fixed }) =>
+    withDetail(
+      `Nutzer senden jetzt ${plural(rate, "Anfrage", "Anfragen")} pro Sekunde.`,
+      fixed && `${fixed} hat keinen Autoscaler.`,
+    ),
   "autoscaler-set": ({ name, min, max, cpu }) =>
     `${name} hat jetzt einen Autoscaler: ${min} bis ${pods(max)}${cpu ? `, Ziel ${cpu} % CPU` : ""}.`,
   "autoscaler-gone": ({ name }) => `${name} verliert seinen Autoscaler und behält seine Pods.`,

@@ -5,7 +5,6 @@ import { isPullError } from "../../../shared/kubernetes/image-errors";
 import { closingCaption, linkCaption, type ClosingMessages } from "../closing-caption";
 import type { StoryMessages } from "../en/story";
 import { formatUserAction } from "../action-messages";
-import { withDetail } from "../caption-lines";
 import { nameList } from "../name-list";
 import { schedulerReasons } from "../refusal";
 import { faultCaptions, leakCaption } from "./faults";
@@ -123,11 +122,6 @@ const captionMessages: StoryMessages["captions"] = {
     factor === 1
       ? `Die Disk von ${host} ist wieder so schnell wie zuvor.`
       : `Die Disk von ${host} ist jetzt ${decimalText(factor)}-mal so langsam.`,
-  "you-set-traffic": ({ rate, fixed }) =>
-    withDetail(
-      `Nutzer senden jetzt ${plural(rate, "Anfrage", "Anfragen")} pro Sekunde.`,
-      fixed && `${fixed} hat keinen Autoscaler.`,
-    ),
   "you-sent-users": ({ kind, name, rate }) =>
     `Nutzer senden jetzt ${rate === undefined ? "ihre Anfragen" : `${decimalText(rate)} Anfragen/s`} ` +
     `an ${kind === "URL" ? "die" : "den"} ${kind} ${name}.`,

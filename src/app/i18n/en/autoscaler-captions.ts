@@ -1,12 +1,13 @@
-/** English captions about autoscalers. */
+/** English captions about the users' load and autoscalers. */
 import type { AutoscalerMessages, OfAutoscaler } from "../../../scene/narration/autoscaler-messages";
 import type { CaptionFormatter, CaptionLines } from "./story";
 import { calculationText } from "../calculation";
+import { withDetail } from "../caption-lines";
 import { calculationWords } from "./tokens";
 import { plural } from "./plural";
 
 export type AutoscalerCaptions = {
-  readonly [K in keyof AutoscalerMessages]: CaptionFormatter<K, CaptionLines>;
+  readonly [K in keyof AutoscalerMessages | "you-set-traffic"]: CaptionFormatter<K, CaptionLines>;
 };
 
 const OVERRIDES = {
@@ -27,6 +28,8 @@ export const autoscalerDetail = ({ calculation, override }: OfAutoscaler): strin
       : "";
 
 export const autoscalerCaptions: AutoscalerCaptions = {
+  "you-set-traffic": ({ rate, fixed }) =>
+    withDetail(`Users now send ${rate} requests per second.`, fixed && `${fixed} has no autoscaler.`),
   "autoscaler-set": ({ name, min, max, cpu }) =>
     `${name} is now autoscaled: ${min} to ${plural(max, "replica")}${cpu ? `, with a target of ${cpu} % CPU` : ""}.`,
   "autoscaler-gone": ({ name }) => `${name} loses its autoscaler, and keeps its replicas.`,

@@ -6,7 +6,6 @@ import { isPullError } from "../../../shared/kubernetes/image-errors";
 import type { CauseMessages } from "../caption-cause";
 import { closingCaption, linkCaption, type ClosingMessages } from "../closing-caption";
 import { formatUserAction } from "../action-messages";
-import { withDetail } from "../caption-lines";
 import { nameList } from "../name-list";
 import { schedulerReasons } from "../refusal";
 import { faultCaptions, leakCaption } from "./fault-captions";
@@ -142,8 +141,6 @@ const captionMessages: StoryMessages["captions"] = {
     factor === 1
       ? `The disk of ${host} is fast again.`
       : `The disk of ${host} is now ${factor} times slower.`,
-  "you-set-traffic": ({ rate, fixed }) =>
-    withDetail(`Users now send ${rate} requests per second.`, fixed && `${fixed} has no autoscaler.`),
   "you-sent-users": ({ kind, name, rate }) =>
     `Users now send ${rate === undefined ? "their requests" : `${rate} requests per second`} to the ${kind} ${name}.`,
   "you-typed": ({ line, byLesson = false, byMouse = false, noMajority }) =>

@@ -52,19 +52,21 @@ class Story {
 
 it("gives each calculation with its limit, the pods' usage, and ends at the maximum", () => {
   const story = new Story(200);
-  const told = story.autoscale(120);
-  expect(told).toMatchObject([
+  const captions = story.autoscale(120);
+  expect(captions).toMatchObject([
     { min: 3, max: 7, cpu: 50 },
     { want: 6, calculation: { limit: "rate", formula: [3, expect.any(Number), 50, false] } },
     { want: 7, calculation: { limit: "max" } },
     { replicas: 7, keptBy: "max" },
   ]);
-  for (const { formula, needed } of told.flatMap((one) => ("calculation" in one ? one.calculation : [])))
+  for (const { formula, needed } of captions.flatMap((one) => ("calculation" in one ? one.calculation : [])))
     expect(formula && Math.ceil((formula[0] * formula[1]) / formula[2])).toBe(needed);
   const { cpu, podCpu = {} } = story.builder.snapshot().workloads["Deployment/default/web"]?.autoscaler ?? {};
   const usages = Object.values(podCpu);
   expect(usages).toHaveLength(7);
-  expect(Math.abs(usages.reduce((sum, one) => sum + one) / 7 - (cpu?.usage ?? 0))).toBeLessThan(5);
+  const reported = story.world.cluster.recorded.horizontalPodAutoscalers.get("default/web")?.status;
+  const { averageUtilization = 0 } = reported?.currentMetrics?.[0]?.resource?.current ?? {};
+  expect(Math.abs(averageUtilization - (cpu?.usage ?? 0))).toBeLessThan(5);
 });
 
 it("predicts what the autoscaler then does with a manual count", () => {
@@ -82,9 +84,9 @@ it("says once that the autoscaler lacks metrics-server", () => {
   const story = new Story(10);
   story.autoscale(50);
   const server = Object.values(story.builder.snapshot().pods).find(({ name }) => name.startsWith("metrics-"));
-  const told = story.play(() => {
+  const captions = story.play(() => {
     story.world.do({ type: "power-off", host: server?.node ?? "" });
     story.world.do({ type: "set-traffic", requestsPerSecond: 100 });
   }, 120);
-  expect(told).toMatchObject([{ keptBy: "no-server" }]);
+  expect(captions).toMatchObject([{ keptBy: "no-server" }]);
 });

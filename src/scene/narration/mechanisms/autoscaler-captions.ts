@@ -7,10 +7,10 @@ import { MS, type Micros } from "../../../machine/kernel/time";
 import type { Fact } from "../../../machine/kernel/trace";
 import { AUTOSCALER } from "../../../shared/contracts/components";
 import { deepEqual } from "../../../shared/data/deep-equal";
-import { firstPart } from "../../../shared/text/path";
 import { targetIdOf } from "../../application/metrics";
 import { makeSentence, type Sentence } from "../../captions/sentence";
 import type { CaptionView } from "../../model/captions";
+import { isKind } from "../../objects/stored";
 import { METRICS_DELAY, scaleHistoryOf } from "../../waits/autoscaler-waits";
 import { managerOf, nextSyncs } from "../../waits/controller-timers";
 import { withOrigin } from "../captions";
@@ -65,9 +65,10 @@ export class AutoscalerCaptions {
       const added = by === AUTOSCALER && calculation?.replicas === want && { calculation };
       return { ...caption, values: { ...caption.values, ...added, ...(override && { override }) } };
     }
-    if (fact.kind !== "object" || firstPart(fact.subject) !== "horizontalpodautoscalers") return caption;
-    // The resource determines the type.
-    const [prev, next] = [fact.data.prev, fact.data.next] as (HorizontalPodAutoscaler | undefined)[];
+    if (fact.kind !== "object") return caption;
+    const [prev, next] = [fact.data.prev, fact.data.next].map((one) =>
+      isKind(one, "HorizontalPodAutoscaler") ? one : undefined,
+    );
     const autoscaler = next ?? prev;
     if (!autoscaler || deepEqual(prev?.spec, next?.spec)) return caption;
     this.#expect(autoscaler, fact.at);

@@ -1,4 +1,4 @@
-/** Adds the captions about configuration, permissions, labels and autoscalers to the story, in the order of the facts. */
+/** Adds the captions about configuration, permissions, labels and autoscalers to the story, in order. */
 import type { Cluster } from "../../../cluster/cluster";
 import type { Micros } from "../../../machine/kernel/time";
 import type { Fact } from "../../../machine/kernel/trace";

@@ -1,4 +1,4 @@
-/** What must be true of the cluster for each caption about an autoscaler. */
+/** The checks of the captions about autoscalers. */
 import type { AutoscalerMessages } from "../../../scene/narration/autoscaler-messages";
 import { at } from "../../../shared/data/record";
 import { factOf, type Claims } from "./claim-checks";

@@ -45,8 +45,11 @@ export function useFlightOnMap(lit: StageHighlight | null): FlightOnMap {
   const [beat] = lit?.first === undefined ? (lit?.captions ?? []) : [];
   const flights = beat?.key === undefined ? undefined : beat.flights;
   // During playback, the tokens have shown the path. What remains is their effect.
-  if (flights && isPlaying && !isReduced)
-    return { position, still: null, reason: undefined, write: undefined };
+  if (flights && isPlaying && !isReduced) {
+    // A calculation takes longer to read than its tokens travel.
+    const reason = flights[0]?.reason?.key === "autoscaler" ? flights[0].reason : undefined;
+    return { position, still: null, reason, write: undefined };
+  }
   const actor = beat?.path?.[0];
   const flight = flights?.findLast(({ stages }) =>
     [stages[0]?.[0]?.to, stages[0]?.[0]?.from].includes(actor),
