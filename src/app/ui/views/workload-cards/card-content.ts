@@ -156,7 +156,7 @@ export function notesOf(
   const stillRunning = truth ? waiting.filter(({ stillRuns }) => stillRuns).length : 0;
   if (stillRunning > 0) add(ledger.stillRunning(stillRunning), "warn");
   if (truth && reallyReady < count) add(ledger.responding(reallyReady), "warn");
-  if (believedReady !== count && !isNarrated) add(ledger.reported(believedReady));
+  if (believedReady !== count && !isNarrated && !workload.rolling) add(ledger.reported(believedReady));
   const drain = problems.find(({ key, values }) => key === "drain-blocked" && values.name === budget?.name);
   if (budget) add(ledger.budget(budget.name, budget.desiredHealthy), drain && "warn");
   if (drain) add(ledger.blocksDrain(drain.subject.id), "warn");
