@@ -12,11 +12,7 @@ export const RolloutLine = optionalPart(async () => (await import("./release-but
 /** The measured CPU usage, against the autoscaler's target. */
 export function AutoscalerLoad({ workload: { autoscaler } }: { readonly workload: WorkloadView }): ReactNode {
   if (!autoscaler?.cpu || autoscaler.isDisabled) return null;
-  const { target } = autoscaler.cpu;
-  // The autoscaler writes its status only after it has scaled, so that would contradict the pods' bars.
-  const measured = Object.values(autoscaler.podCpu ?? {});
-  const total = measured.reduce((sum, one) => sum + one, 0);
-  const usage = measured.length > 0 ? Math.floor(total / measured.length) : autoscaler.cpu.usage;
+  const { usage, target } = autoscaler.cpu;
   return (
     <span className="flex-none px-[0.2em] text-mut" data-cpu-usage={usage ?? ""}>
       CPU <b className={(usage ?? 0) > target ? "text-gold" : "text-ink"}>{text.release.usage(usage)}</b>{" "}
