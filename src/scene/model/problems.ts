@@ -141,6 +141,8 @@ export type Problem<Key extends ProblemKey = ProblemKey> = {
     readonly values: ProblemValues[K];
     readonly severity: Severity;
     readonly subject: ProblemSubject;
+    /** The problem that this one only follows from. It then has no `link`, `diagnosis` or `check` of its own. */
+    readonly follows?: Problem;
     /** Set for a broken link, together with `check`. */
     readonly link?: LinkEnds;
     /** The cause of a problem that is no link, or what was observed. */
@@ -167,7 +169,7 @@ export type Problem<Key extends ProblemKey = ProblemKey> = {
   };
 }[Key];
 
-/** Both lists are ordered worst first, and are empty in a healthy cluster. */
+/** Both lists are ordered worst first, each cause before its consequences, and are empty in a healthy cluster. */
 export interface ProblemLists {
   readonly problems: readonly Problem[];
   /** The problems that a client of the API can see, without knowledge of the machines. */

@@ -1,9 +1,9 @@
 /** Lazy module for broken links and diagnoses. Only a request that waits for it can break a link. */
 import { Lazy } from "../../shared/lazy";
-import type { Problem } from "../model/problems";
+import type { explainProblems } from "./consequences";
 import type { ProblemCollector, ProblemInput } from "./input";
 
 export const lazyLinks = new Lazy<{
   readonly addLinkProblems: (input: ProblemInput, found: ProblemCollector) => void;
-  readonly withDiagnosis: (input: ProblemInput, problem: Problem) => Problem;
+  readonly explainProblems: typeof explainProblems;
 }>("the broken links");

@@ -104,10 +104,10 @@ export function problemsOf(input: ProblemInput): ProblemLists {
   addServiceProblems(input, found);
   const lazy = lazyLinks.ifLoaded;
   lazy?.addLinkProblems(input, found);
-  const toList = (problems: readonly Problem[]): readonly Problem[] =>
-    worstFirst(isBuildConverging(input) ? problems.map(asProgress) : problems).map(
-      (problem) => lazy?.withDiagnosis(input, problem) ?? problem,
-    );
+  const toList = (problems: readonly Problem[]): readonly Problem[] => {
+    const all = isBuildConverging(input) ? problems.map(asProgress) : problems;
+    return lazy?.explainProblems(input, all, worstFirst) ?? worstFirst(all);
+  };
   return { problems: toList(found.actual), reportedProblems: toList(found.reported) };
 }
 

@@ -331,6 +331,8 @@ export interface Why {
   readonly from: readonly string[];
   /** The scheduler's newest decision, node by node; only for pods. */
   readonly verdicts: readonly Verdict[];
+  /** The problem from which the entity's own problem follows. The page sets it. */
+  readonly follows?: Problem;
   /** Related NetworkPolicies, by `namespace/name`. */
   readonly policies?: readonly string[];
 }

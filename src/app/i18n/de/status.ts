@@ -51,6 +51,7 @@ export const status: Pick<Translations["text"], "services" | "revisions" | "diag
       rejected: (count) => `${count} abgelehnt`,
       updating: "Wird aktualisiert",
       more: (count) => `+${count} weitere${count === 1 ? "s" : ""}`,
+      consequence: "Als Folge:",
       omitted: (count) => `und ${count} weitere${count === 1 ? "s" : ""} dieser Art`,
       nodesDown: (count, undetected) =>
         `${count} ${count === 1 ? "Node" : "Nodes"} ausgefallen` +

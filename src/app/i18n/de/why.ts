@@ -408,6 +408,7 @@ export const why: WhyMessages = {
   },
   because: (beginning, ago) => `Weil ${beginning} (vor ${ago}).`,
   nothing: "Es ist nichts bekannt, was nicht stimmt.",
+  cause: "Ursache:",
   policies: "NetworkPolicies:",
   chain: "Wie es dazu kam",
   noChain: "Was hierher geführt hat, steht nicht mehr in der Geschichte.",

@@ -44,6 +44,7 @@ export const status = {
     rejected: (count: number) => `${count} rejected`,
     updating: "Updating",
     more: (count: number) => `+${count} more`,
+    consequence: "As a result:",
     omitted: (count: number) => `and ${count} more of this kind`,
     nodesDown: (count: number, undetected: number): string =>
       `${plural(count, "node")} down` +

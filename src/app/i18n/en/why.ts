@@ -41,6 +41,7 @@ export interface WhyMessages {
   /** "Because you powered off worker-2, 6 min ago." */
   readonly because: (beginning: string, ago: string) => string;
   readonly nothing: string;
+  readonly cause: string;
   readonly policies: string;
   readonly chain: string;
   readonly noChain: string;
@@ -420,6 +421,7 @@ export const why: WhyMessages = {
   beginnings,
   because: (beginning, ago) => `Because ${beginning}, ${ago} ago.`,
   nothing: "No known problems.",
+  cause: "Cause:",
   policies: "NetworkPolicies:",
   chain: "Chain of events",
   noChain: "The events that led to this are no longer recorded.",

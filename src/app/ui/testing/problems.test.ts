@@ -225,6 +225,31 @@ describe("machines and components", () => {
     expect(texts()).toEqual([]);
   });
 
+  it.each([
+    [{ type: "power-off", host: "worker-1" }, "node-down"],
+    [{ type: "fault", fault: "machine-frozen", target: "worker-1", on: true }, "fault"],
+    [{ type: "cut", a: "worker-1", b: "*", direction: "both" }, "link-cut"],
+    [{ type: "stop-component", host: "worker-1", component: "kubelet" }, "component-down"],
+  ] as const)("lists what follows from %o under it, without a field", (fault, key) => {
+    const { harness, scene } = start({ traffic: 10 });
+    harness.do(fault);
+    for (const seconds of [5, 85, 400]) {
+      harness.run(seconds * SECOND);
+      const [cause, ...others] = scene().problems.filter(({ severity }) => severity !== "progress");
+      expect(cause?.key).toBe(key);
+      expect(others.filter(({ follows, check }) => follows?.key !== key || check)).toEqual([]);
+      if (seconds > 5) expect(others.map((one) => one.key)).toContain("pods");
+    }
+  });
+
+  it("does not attribute a pod's own failure to a failed machine", () => {
+    const { harness, scene, shell } = start();
+    harness.do({ type: "power-off", host: "worker-1" });
+    shell("sleep 60; kubectl run bare --image kubarium/nothing:1.0; sleep 30");
+    const own = scene().problems.find(({ key, values }) => key === "pods" && values.name === "bare");
+    expect([own?.follows, own?.check?.name]).toEqual([undefined, "bare"]);
+  });
+
   it("reports no lost quorum while etcd starts", () => {
     const { harness, scene } = start({ empty: true });
     const keys = () => scene().problems.map(({ key }) => key);

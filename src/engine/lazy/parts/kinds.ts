@@ -73,7 +73,7 @@ import { syncToken } from "../../../kubernetes/controllers/namespaces/token-sync
 import { blockFor, outcomeOf, withBefore } from "../../../kubernetes/node/dns/plugins";
 import { pullSecrets } from "../../../kubernetes/node/kubelet/containers/pull-secrets";
 import { NamespaceDeletion } from "../../../kubernetes/controllers/namespaces/namespace-deletion";
-import { withDiagnosis } from "../../../scene/problems/diagnoses";
+import { explainProblems } from "../../../scene/problems/consequences";
 
 definitionWork.provide({ cleanUp, settleNames });
 lazyControllers.provide(LAZY_CONTROLLERS);
@@ -124,6 +124,6 @@ lazyMechanismNarration.provide((cluster) => new MechanismCaptions(cluster));
 authorizationObserver.provide(recordAuthorization);
 volumeObserver.provide(volumeRecorder);
 lazyIngress.provide({ views: ingressViews, why: whyIngressOrGateway });
-lazyLinks.provide({ addLinkProblems, withDiagnosis });
+lazyLinks.provide({ addLinkProblems, explainProblems });
 podFeatures.provide({ pullSecrets, runHook, fileValue, storageProblem });
 lazyDisks.provide(Disks);

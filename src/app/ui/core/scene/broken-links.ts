@@ -28,7 +28,9 @@ function stableFilter(
 }
 
 const linksIn = stableFilter(({ link }) => link);
-const explainedIn = stableFilter(({ key, link, diagnosis }) => link ?? diagnosis ?? key === "failing-call");
+const explainedIn = stableFilter(
+  ({ key, link, diagnosis, follows }) => link ?? diagnosis ?? follows ?? key === "failing-call",
+);
 
 function useFiltered(filter: typeof linksIn): readonly Problem[] {
   const truth = useUi((state) => state.truth);

@@ -23,7 +23,14 @@ const isCause = ({ key, link }: Problem): boolean =>
 function withoutLink(problem: Problem): Problem {
   const { severity, subject } = problem;
   if (!isCause(problem)) {
-    const { diagnosis: _cause, check: _field, observedAt: _place, similar: _meant, ...symptom } = problem;
+    const {
+      diagnosis: _cause,
+      check: _field,
+      observedAt: _place,
+      similar: _meant,
+      follows: _root,
+      ...symptom
+    } = problem;
     return symptom;
   }
   if (problem.key === "create-failed") return { key: problem.key, values: problem.values, severity, subject };

@@ -135,5 +135,10 @@ export function withLinks(
       withDiagnosis,
       why.reasons.filter(({ key }) => !replaced.has(key)),
     );
-  return { ...why, reasons: [...links.flatMap(linesOf), ...reasons] };
+  const { follows } = problems.find((problem) => problem.follows && isAbout(entity, problem, scene)) ?? {};
+  return {
+    ...why,
+    reasons: [...links.flatMap(linesOf), ...reasons],
+    ...(follows && follows.subject.id !== entity.id && { follows }),
+  };
 }

@@ -6,6 +6,8 @@ import { Button } from "../../core/components/button";
 import { GroupLabel } from "../../core/components/field";
 import { afterFirst } from "../../../../shared/text/path";
 import { clockText, spanText } from "../../../i18n/text";
+import { problemText } from "../../../i18n/problems";
+import type { Problem } from "../../../../scene/model/problems";
 import { formatCaption } from "../../../i18n/captions";
 import {
   actorText,
@@ -176,6 +178,7 @@ export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
           <GlossaryText>{line}</GlossaryText>
         </p>
       ))}
+      {why.follows && <Cause problem={why.follows} />}
       <Policies ids={why.policies ?? []} />
       {unplaced && <Verdicts verdicts={why.verdicts} />}
       {hops.length === 0 ? (
@@ -184,6 +187,21 @@ export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
         <Chain hops={hops} verdicts={why.verdicts} onPoint={setPointed} />
       )}
     </div>
+  );
+}
+
+/** Leads to Why of the problem from which this entity's follows. */
+function Cause({ problem }: { readonly problem: Problem }): ReactNode {
+  return (
+    <p className="my-2.5 flex flex-wrap items-center gap-1.5 text-mut">
+      {whyMessages().cause}{" "}
+      <Button
+        className="h-auto! py-1 text-left whitespace-normal!"
+        onClick={() => inspect(problem.subject, "why")}
+      >
+        {problemText(problem)}
+      </Button>
+    </p>
   );
 }
 

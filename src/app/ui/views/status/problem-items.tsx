@@ -1,4 +1,5 @@
 /** The menu items that list the cluster's problems. Each selects its subject. */
+import { CornerDownRight } from "lucide-react";
 import { Fragment, type ReactNode } from "react";
 import { groupText, problemText, TONES } from "../../../i18n/problems";
 import { text } from "../../../i18n/text";
@@ -39,15 +40,16 @@ interface ProblemItemsProps {
 export function ProblemItems({ problems, parts: { MenuItem, MenuTitle } }: ProblemItemsProps): ReactNode {
   const hidesCauses = useConcealsLinks();
   if (problems.length === 0) return <MenuItem>{text.health.healthy}</MenuItem>;
+  const causes = problems.filter(({ follows }) => !follows);
   return problems.map((problem, index) => {
-    const { key, severity, subject, omitted } = problem;
+    const { key, severity, subject, omitted, follows } = problem;
     const message = linkReason(problem) || problem.message;
-    const hint = message && (
+    const hint = !follows && message && (
       <span className="block max-w-[36em] wrap-anywhere whitespace-normal">{message}</span>
     );
-    const isExplained = !hidesCauses && index < MAX_EXPLAINED && isOfPods(problem);
-    const isFirst = problems.findIndex((other) => other.key === key) === index;
-    const heading = isFirst ? groupText(key, problems) : undefined;
+    const isExplained = !hidesCauses && !follows && index < MAX_EXPLAINED && isOfPods(problem);
+    const heading =
+      causes.find((other) => other.key === key) === problem ? groupText(key, causes) : undefined;
     return (
       <Fragment key={idOf(problem)}>
         {heading && <MenuTitle>{heading}</MenuTitle>}
@@ -59,13 +61,19 @@ export function ProblemItems({ problems, parts: { MenuItem, MenuTitle } }: Probl
                 <ProblemCause problem={problem} />
               </TrackedSuspense>
             ) : (
-              hint
+              hint || undefined
             )
           }
           title={message}
           onSelect={() => inspect(subject, "why")}
         >
           <span className="flex items-center gap-2">
+            {follows && (
+              <>
+                <CornerDownRight size="1em" className="ml-3 flex-none text-mut" aria-hidden />
+                <span className="sr-only">{text.health.consequence} </span>
+              </>
+            )}
             <i className={`dot ${TONES[severity]}`} />
             {problemText(problem)}
             {omitted !== undefined && `, ${text.health.omitted(omitted)}`}
