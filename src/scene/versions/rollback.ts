@@ -2,10 +2,10 @@
 import { at } from "../../shared/data/record";
 import { isPodReady } from "../../kubernetes/api/objects/meta";
 import { sameTemplate } from "../../kubernetes/api/objects/pod-template";
-import type { ApiObject, Pod, PodTemplateSpec } from "../../kubernetes/api/types";
+import type { ApiObject, Pod } from "../../kubernetes/api/types";
 import { REVISION, REVISION_HISTORY } from "../../kubernetes/controllers/deployment/annotations";
-import { templateOf } from "../loops/workload";
 import type { Rollback } from "../model/workloads";
+import { isKind } from "../objects/stored";
 import { compareLabels, type VersionedWorkload, type Versions } from "./versions";
 
 const numberOf = (revision: ApiObject): number =>
@@ -27,12 +27,12 @@ export function rollbackOf(
   { object, revisions, pods }: VersionedWorkload,
   { byUid }: Versions,
 ): Rollback | undefined {
-  const template = templateOf(object) as PodTemplateSpec;
   const latestFirst = revisions.toSorted((a, b) => numberOf(b) - numberOf(a));
-  const current =
-    object?.kind === "Deployment"
-      ? latestFirst.find((one) => sameTemplate(templateOf(one) as PodTemplateSpec, template))
-      : latestFirst[0];
+  const current = isKind(object, "Deployment")
+    ? latestFirst.find(
+        (one) => isKind(one, "ReplicaSet") && sameTemplate(one.spec.template, object.spec.template),
+      )
+    : latestFirst[0];
   const others = latestFirst.filter((one) => one !== current);
   const created = (one: ApiObject | undefined): string => one?.metadata.creationTimestamp ?? "~";
   const labelOf = (one: ApiObject | undefined): string => byUid.get(one?.metadata.uid ?? "")?.label ?? "";

@@ -21,9 +21,11 @@ export function rolloutGroupsOf(
     old.toSorted((a, b) => (a.version?.rank ?? 0) - (b.version?.rank ?? 0)),
     (pod) => (byVersion && pod.version?.label) || short.old,
   );
+  // The last old group stays while its pods terminate, so that the line still says what is replaced.
+  const replaced = [...groups].filter(([, own], at) => at === groups.size - 1 || own.some(isCounted));
   const current = pods.filter((pod) => pod.revision !== "old" && isCounted(pod));
   return [
-    ...[...groups].map(([label, own]) => ({ label, isNew: false, pods: own.filter(isCounted) })),
+    ...replaced.map(([label, own]) => ({ label, isNew: false, pods: own.filter(isCounted) })),
     {
       label: byVersion ? version.label : short.new,
       isNew: true,
