@@ -60,8 +60,6 @@ interface BudgetView {
 /** An earlier revision of a workload's template. */
 export interface Rollback {
   readonly revision: number;
-  /** `kubectl rollout undo` chooses it without `--to-revision`. */
-  readonly isPrevious: boolean;
   /** The label of its version, unless that is the current one. */
   readonly version?: string;
 }

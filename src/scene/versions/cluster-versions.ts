@@ -111,7 +111,7 @@ export class ClusterVersions {
       if (!object) continue;
       const [version, rollback] = [
         versions.byUid.get(object.metadata.uid ?? ""),
-        rollbackOf(workload, versions),
+        rollbackOf(this.#cluster, workload, versions),
       ];
       const earlier = new Set(revisions.flatMap((one) => imagesOf(one).slice(0, 1)));
       earlier.delete(imagesOf(object)[0] ?? "");

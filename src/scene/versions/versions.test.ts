@@ -48,10 +48,10 @@ it.each(["Deployment", "StatefulSet", "DaemonSet"])(
     change(kind, "a", { image: "nginx:1.27" });
     const released = after(90);
     expect(versionsIn(released)).toEqual(["1 1.27"]);
-    expect(released.workloads[id]?.rollback).toEqual({ revision: 1, isPrevious: true, version: "1.28" });
+    expect(released.workloads[id]?.rollback).toEqual({ revision: 1, version: "1.28" });
 
     change(kind, "a", { env: [{ name: "A", value: "1" }] });
-    expect(after(90).workloads[id]?.rollback).toEqual({ revision: 2, isPrevious: true });
+    expect(after(90).workloads[id]?.rollback).toEqual({ revision: 2 });
   },
 );
 
@@ -61,11 +61,23 @@ it("does not roll back to a release that was undone", () => {
     change("Deployment", "web", { image: `kubarium/web:${tag}` });
     return after(60).workloads["Deployment/default/web"]?.rollback;
   };
-  expect(release("broken")).toEqual({ revision: 1, isPrevious: true, version: "1.0" });
+  expect(release("broken")).toEqual({ revision: 1, version: "1.0" });
   expect(release("1.0")).toBeUndefined();
-  expect(release("2.0")).toEqual({ revision: 3, isPrevious: true, version: "1.0" });
-  expect(release("broken")).toEqual({ revision: 4, isPrevious: true, version: "2.0" });
-  expect(release("2.0")).toEqual({ revision: 3, isPrevious: false, version: "1.0" });
+  expect(release("2.0")).toEqual({ revision: 3, version: "1.0" });
+  expect(release("broken")).toEqual({ revision: 4, version: "2.0" });
+  expect(release("2.0")).toEqual({ revision: 3, version: "1.0" });
+});
+
+it("skips a release that never worked, and offers nothing during a rollback", () => {
+  const { after, change } = start("web");
+  const release = (tag: string, seconds: number) => {
+    change("Deployment", "web", { image: `kubarium/web:${tag}` });
+    return after(seconds).workloads["Deployment/default/web"]?.rollback?.version;
+  };
+  release("broken", 30);
+  expect(release("2.0", 60)).toBe("1.0");
+  expect(release("3.0", 60)).toBe("2.0");
+  expect(release("2.0", 1)).toBeUndefined();
 });
 
 it("gives each response the version of the pod that served it, also in a canary", () => {

@@ -60,7 +60,7 @@ export function rolloutStuck(values: RolloutMessages["rollout-stuck"]): CaptionL
 }
 
 export const HOOK_EFFECTS: Readonly<Record<HookChange, string>> = {
-  removed: "Bestehende Pods behalten ihn. Beim nächsten Release können Anfragen scheitern.",
+  removed: "Bestehende Pods behalten ihn. Unter Last scheitern beim nächsten Release Anfragen.",
   added: "Bestehende Pods bekommen ihn nicht, also schützt er erst das nächste Release.",
 };
 

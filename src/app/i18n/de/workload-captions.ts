@@ -144,7 +144,9 @@ const updated: Formatter<"workload-updated"> = ({
         : edit === "restart"
           ? `${name} soll neu starten.`
           : `${name} bekommt ${edit ? "ein neues Pod-Template" : listed(list, "Images")}.`,
-    hook && !HELD_UPDATES.has(update) ? HOOK_EFFECTS[hook] : UPDATES[update ?? "rolling"],
+    hook && !isRollback && edit !== undefined && !HELD_UPDATES.has(update)
+      ? HOOK_EFFECTS[hook]
+      : UPDATES[update ?? "rolling"],
   ];
 };
 

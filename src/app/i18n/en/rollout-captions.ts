@@ -60,7 +60,7 @@ export function rolloutStuck(values: RolloutMessages["rollout-stuck"]): CaptionL
 
 /** Requests are lost at the pods that a rollout stops, which have the earlier template. */
 export const HOOK_EFFECTS: Readonly<Record<HookChange, string>> = {
-  removed: "Existing pods keep it, but the next release can fail requests.",
+  removed: "Existing pods keep it. Under load, the next release fails requests.",
   added: "Existing pods do not get it, so it protects only the next release.",
 };
 

@@ -150,7 +150,9 @@ const updated: Formatter<"workload-updated"> = ({
         : hook
           ? `${name} ${hook === "added" ? "gets a" : "loses its"} preStop hook.`
           : `${name} ${edit === "restart" ? "is marked for a restart" : "has a new pod template"}.`,
-    hook && !HELD_UPDATES.has(update) ? HOOK_EFFECTS[hook] : UPDATES[update ?? "rolling"],
+    hook && !isRollback && edit !== undefined && !HELD_UPDATES.has(update)
+      ? HOOK_EFFECTS[hook]
+      : UPDATES[update ?? "rolling"],
   ];
 };
 

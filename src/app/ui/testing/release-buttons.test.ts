@@ -55,7 +55,7 @@ it("releases, breaks, rolls back and autoscales, and fails requests only without
   expect(groups()).toEqual(["2.0 3", "broken 1"]);
   expect(labels()).toEqual(["Roll back to 2.0"]);
   expect(buttons().find(({ id }) => id === "release")?.labels).toEqual(["Release 3.0"]);
-  expect(await press("roll-back")).toBe("kubectl rollout undo deployment/web");
+  expect(await press("roll-back")).toBe("kubectl rollout undo deployment/web --to-revision=2");
   expect(await press("roll-back")).toBe("kubectl rollout undo deployment/web --to-revision=1");
   expect(workload().images).toEqual(["kubarium/web:1.0"]);
 

@@ -129,7 +129,7 @@ describe("a good release", () => {
 it("says that a preStop hook matters only for the next release", () => {
   send({ t: "command", command: { type: "set-traffic", requestsPerSecond: 100 } });
   expect(ends(play(patch({ lifecycle: null })))).toEqual([
-    "web loses its preStop hook. Existing pods keep it, but the next release can fail requests.",
+    "web loses its preStop hook. Existing pods keep it. Under load, the next release fails requests.",
     "web now runs without a preStop hook: 3 of 3 ready. No request failed.",
   ]);
   const { users } = session.cluster!.machines;

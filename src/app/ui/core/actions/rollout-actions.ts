@@ -92,8 +92,8 @@ export const rollbackAction = actionOf({
   main: () => text.menu.rolloutUndo,
   isMain: ({ rolling, rollback }) => rolling && rollback !== undefined,
   line(workload) {
-    const { isPrevious = true, revision } = workload.rollback ?? {};
-    const flags = isPrevious ? "" : ` --to-revision=${revision}`;
+    // With its number, a second click on a picture that lags cannot undo the first.
+    const flags = workload.rollback ? ` --to-revision=${workload.rollback.revision}` : "";
     return hasRollouts(workload) ? kubectlLine("rollout undo", workload, flags) : undefined;
   },
 });
