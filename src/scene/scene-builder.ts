@@ -181,7 +181,7 @@ export class SceneBuilder {
 
   /** True if a problem may need a beat. */
   get hasProblems(): boolean {
-    return Boolean(this.#checkedProblems?.length || this.#seen?.problems.length || this.beats.followsRollout);
+    return Boolean(this.#checkedProblems?.length || this.#seen?.problems.length || this.beats.needsPolling);
   }
 
   /** The expected changes, as of the latest frame. Lessons and slides leave out the timers of workloads. */

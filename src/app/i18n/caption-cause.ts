@@ -27,6 +27,7 @@ export const HELD_UPDATES: ReadonlySet<ImageUpdate | undefined> = new Set([
 function isDetailCause({ key, values }: CaptionMessage): boolean {
   switch (key) {
     case "problem-remains":
+    case "recovered":
     case "users-fail":
     case "users-unserved":
     case "service-empty":

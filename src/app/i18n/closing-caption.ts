@@ -1,7 +1,8 @@
 /** Composes the caption that closes a story from the messages of its problems. */
 import type { FailureCause } from "../../scene/model/health";
-import type { Problem, ProblemKey } from "../../scene/model/problems";
+import type { Problem, ProblemKey, ProblemValues } from "../../scene/model/problems";
 import type { CaptionMessages } from "../../scene/narration/caption-messages";
+import { joinSentences } from "./caption-lines";
 import type { LinkMessages } from "./en/links";
 import type { ProblemMessages } from "./en/problems";
 import { linkLines, linkReasonText } from "./link-lines";
@@ -15,6 +16,9 @@ export interface ClosingMessages {
   readonly firstWords: RegExp;
   readonly down: (hosts: readonly string[]) => string;
   readonly unreplaced: (pod: string) => string;
+  /** These say what ends a wait. */
+  readonly deletionWait: string;
+  readonly drainWait: (values: ProblemValues["drain-waits"]) => string;
   readonly lastError: (error: string) => string;
   readonly failure: (cause: FailureCause) => string;
   /** Introduces a problem that may be unrelated to the failed requests. */
@@ -70,7 +74,12 @@ export function closingCaption(
     : rootCause
       ? asSentence(problemMessage(words.problems, rootCause), words)
       : own;
-  const more = unreplaced ? `${cause} ${words.unreplaced(unreplaced)}`.trim() : cause;
+  const awaitsKubelet = problem.key === "pods" && problem.values.cause === "terminating" && rootCause;
+  const more = joinSentences(
+    cause,
+    unreplaced ? words.unreplaced(unreplaced) : awaitsKubelet && words.deletionWait,
+    problem.key === "drain-waits" && words.drainWait(problem.values),
+  );
   if (problem.key === "requests" && problem.values.source) return [errors, more];
   if (!usersFail) return [asSentence(text, words), more];
   const lead = problem.emptiesUsersService ? asSentence(text, words) : words.also(text);

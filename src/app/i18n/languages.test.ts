@@ -160,6 +160,8 @@ const NODE_DOWN: Problem = {
 const STORAGE = { holders: ["db-0"], claim: "data", volume: "disk" };
 
 const ONE: Values<CaptionMessages> = {
+  machines: ["worker-1"],
+  components: [],
   verb: "logs",
   manifest: { file: "app.yaml", fault: { type: "syntax" } },
   node: "worker-1",
@@ -323,6 +325,7 @@ const BACKEND = { missing: "port", namespace: "shop", service: "web", servicePor
 const WAIT = { action: "delete", waitsFor: "db-0", until: "ready" } as const;
 
 const REASON: Values<Reasons> = {
+  count: 1,
   obstacle: { cause: "down", name: "kubelet", host: "worker-1" },
   workload: "Deployment/shop/web",
   limit: "128m",

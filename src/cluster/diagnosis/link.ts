@@ -87,6 +87,8 @@ export interface Similar {
   readonly namespace?: string;
   /** Set if `name` is a workload of this kind that the newest apply could not create. */
   readonly rejectedKind?: string;
+  /** Set if `name` is a deleted workload of this kind, whose pods the selector matched. */
+  readonly deletedKind?: string;
 }
 
 export interface LinkDetails {

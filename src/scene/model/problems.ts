@@ -64,6 +64,8 @@ export interface ProblemValues extends LinkValues {
   "node-starting": OnHost;
   /** The budget `name` rejects evictions from the node: it has `ready` healthy pods, and needs `want`. */
   "drain-blocked": OnHost & Named & Readonly<{ ready: number; want: number }>;
+  /** A drain waits for `count` terminating pods: for their `finalizers` if set, or else for the kubelet. */
+  "drain-waits": OnHost & Readonly<{ count: number; finalizers?: readonly string[] }>;
   "master-joining": OnHost;
   "master-leaving": OnHost;
   /** A learner that no running procedure will promote. */
@@ -143,7 +145,7 @@ export type Problem<Key extends ProblemKey = ProblemKey> = {
     readonly subject: ProblemSubject;
     /** The problem that this one only follows from. It then has no `link`, `diagnosis` or `check` of its own. */
     readonly follows?: Problem;
-    /** Set for a broken link, together with `check`. */
+    /** Set for a broken link. It has `check`, unless its other end was deleted. */
     readonly link?: LinkEnds;
     /** The cause of a problem that is no link, or what was observed. */
     readonly diagnosis?: Cause;

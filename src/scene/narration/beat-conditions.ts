@@ -283,6 +283,10 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
   "users-fail": (_, { traffic }) => isTrafficFailing(traffic),
   "not-let-in": always,
   "not-let-out": always,
+  recovered: ({ remaining }, { problems }) =>
+    remaining
+      ? problems.some(({ key, subject }) => key === remaining.key && subject.id === remaining.subject.id)
+      : problems.every(({ severity }) => severity === "progress"),
   "problem-remains": ({ problem }, { problems }) =>
     problems.some(
       ({ key, subject, severity }) =>

@@ -9,6 +9,8 @@ import type { Narrator } from "./beats";
 import { MAX_FACT_AGE } from "./caption-causes";
 import { Condenser, mergeSteps, type ShownKinds } from "./condenser";
 import { flightsOf } from "../flights/flights";
+import { lazyRecoveries } from "./lazy-recoveries";
+import type { Recoveries } from "./recoveries";
 import { isEnding } from "./pending-beats";
 import { closingBeat, QUIET_TIME } from "./problem-beats";
 import { describesState, reconcileBeat } from "./reconcile-beat";
@@ -41,6 +43,7 @@ export class BeatSequence {
   /** False at a fixed speed, which shows only the newest beat. */
   #condenses = false;
   #rollouts: Rollouts | undefined;
+  #recoveries: Recoveries | undefined;
   #seen: VisibleState | undefined;
 
   constructor(cluster: Cluster, narrator: Narrator) {
@@ -83,19 +86,24 @@ export class BeatSequence {
    * @param captions the story so far; empty in a view that needs each controller's own beats
    */
   concludingBeats(seen: VisibleState, captions: readonly CaptionView[]): Sentence[] {
-    const closing = !this.isCollecting && this.quietTime >= QUIET_TIME ? this.closingBeat(seen) : undefined;
+    const quietTime = this.isCollecting ? 0 : this.quietTime;
+    const recoveries = (this.#recoveries ??= lazyRecoveries.ifLoaded?.(this.#cluster));
+    const closing =
+      recoveries?.conclusion(seen, quietTime) ??
+      (quietTime >= QUIET_TIME && !recoveries?.isEnding ? this.closingBeat(seen) : undefined);
     if (this.#shown)
       (this.#rollouts ??= lazyRollouts.ifLoaded?.rollouts(this.#cluster))?.begin(seen, captions);
     return this.#rollouts?.beatsIn(seen, closing) ?? (closing ? [closing] : []);
   }
 
-  get followsRollout(): boolean {
-    return this.#rollouts?.isActive === true;
+  /** True if a beat may come without a fact or a problem. */
+  get needsPolling(): boolean {
+    return Boolean(this.#rollouts?.isActive || this.#recoveries?.isPending);
   }
 
-  /** True if a rollout's closing beat is about to come. */
+  /** True if the closing beat of a rollout or a repair is about to come. */
   get awaitsEnding(): boolean {
-    return this.#rollouts?.isEnding === true;
+    return Boolean(this.#rollouts?.isEnding || this.#recoveries?.isEnding);
   }
 
   onUserAction(): void {

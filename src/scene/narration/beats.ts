@@ -195,6 +195,7 @@ const BEATS: DedupKeys = {
   "not-let-in": ({ from, to }) => `${from} ${to}`,
   "not-let-out": ({ from, to }) => `${from} ${to}`,
   "problem-remains": always,
+  recovered: (values) => JSON.stringify(values),
 };
 
 /** The same table, indexable by any caption key. */

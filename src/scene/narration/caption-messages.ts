@@ -91,6 +91,25 @@ interface Settled {
   readonly rollout?: RolloutResult;
 }
 
+/** Faults have ended. A count is absent if it is 0 or unknown. */
+export interface Recovery {
+  /** All three are empty after an outage of the registry or the cloud. */
+  readonly machines: readonly string[];
+  readonly components: readonly (OfHost & { readonly name: string })[];
+  readonly link?: { readonly from: string; readonly to: string };
+  /** The API accepted no writes for a part of that time. */
+  readonly blockedWrites?: true;
+  readonly failedRequests?: number;
+  /** Pods of those machines. `movedPods` of their replacements run elsewhere, and `lostPods` had no controller. */
+  readonly replacedPods?: number;
+  readonly movedPods?: number;
+  readonly lostPods?: number;
+  /** Each of the users' pods still exists. */
+  readonly keptPods?: true;
+  /** The worst problem that the cluster still has. */
+  readonly remaining?: Problem;
+}
+
 interface BlockedConnection {
   readonly from: string;
   readonly to: string;
@@ -417,6 +436,8 @@ export interface CaptionMessages
   "not-let-in": BlockedConnection;
   "not-let-out": BlockedConnection;
 
+  /** Closes the story of a repair. */
+  recovered: Recovery;
   /** Closes a story that ends with problems. */
   "problem-remains": {
     readonly problem: Problem;

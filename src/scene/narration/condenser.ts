@@ -32,6 +32,7 @@ const ALWAYS_CAPTIONED: ReadonlySet<CaptionKey> = new Set<CaptionKey>([
   "pods-waiting",
   "problem-remains",
   "quorum-lost",
+  "recovered",
   "refused",
   "request-forbidden",
   "rollout-stuck",

@@ -14,6 +14,9 @@ type Fields = Readonly<Record<string, unknown>>;
 function mergeCaptions(one: CaptionView, other: CaptionView): CaptionView | undefined {
   if (one.key !== other.key || "byController" in one.values !== "byController" in other.values)
     return undefined;
+  // A sentence names one machine with its components.
+  if ("hosts" in one.values && "hosts" in other.values && one.values.hosts[0] !== other.values.hosts[0])
+    return undefined;
   // Do not count objects twice when a caption repeats them.
   const isAgain = other.about.length > 0 && other.about.every((id) => one.about.includes(id));
   const values: Record<string, unknown> = {};

@@ -49,6 +49,7 @@ const REPORTS_FAILURE: ReadonlySet<CaptionKey> = new Set([
   "no-answer",
   "deployments-done",
   "workloads-settled",
+  "recovered",
 ]);
 
 const HAS_OWN_BEATS: ReadonlySet<ProblemKey> = new Set(["pods", "claim-blocked"]);
@@ -69,7 +70,7 @@ function awaitsTimer(cluster: Cluster, { pods, health }: VisibleState): boolean 
 }
 
 /** True while a component runs, but none of its instances has acquired the Lease yet. */
-function awaitsLeader({ hosts, health }: VisibleState): boolean {
+export function awaitsLeader({ hosts, health }: VisibleState): boolean {
   const running = [...hosts.values()].flatMap(({ processes }) => processes.filter(({ alive }) => alive));
   const isLed = (name: string): boolean => running.some((one) => one.name === name && one.role === "leading");
   return health.writes === "ok" && running.some(({ name, role }) => role === "standby" && !isLed(name));

@@ -51,6 +51,7 @@ const STATE_BEATS: ReadonlySet<string> = new Set<BeatKey>([
   "volume-held",
   "claim-blocked",
   "problem-remains",
+  "recovered",
 ]);
 
 /** True if a beat describes a state, and so is recounted while it is displayed. */

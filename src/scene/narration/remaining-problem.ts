@@ -24,6 +24,7 @@ const OF_WORKLOADS: ReadonlySet<ProblemKey> = new Set([
   "failing-call",
   "rollout-deadline",
   "drain-blocked",
+  "drain-waits",
 ]);
 
 /** The problems that do not end by themselves, worst first. */
@@ -135,10 +136,12 @@ export function remainingProblem(seen: VisibleState): Remaining | undefined {
   }
   const component = BLOCKING[problem.key];
   const pod = seen.pods.get(problem.subject.id);
+  const drained = problem.key === "drain-waits" && seen.hosts.get(problem.subject.id);
   return {
     problem,
     ...(requests && { usersFail: true, ...(cause && { cause }) }),
     ...(component && causeOn(hostsOf(seen, "master"), [component], seen)),
+    ...(drained && causeOn([drained], NODE_COMPONENTS, seen)),
     ...(problem.key === "pods" && pod && causeOfPods(problem, pod, seen)),
   };
 }

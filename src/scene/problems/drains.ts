@@ -1,9 +1,12 @@
-/** Drains that a PodDisruptionBudget blocks. A rejected eviction is not stored, so it is read from the trace. */
+/** Drains that wait. Neither a drain nor a rejected eviction is stored, so both are read from the trace. */
 import { compileLabelSelector } from "../../kubernetes/api/requests/selector";
-import type { Pod, PodDisruptionBudget } from "../../kubernetes/api/types";
+import { conditionHolds } from "../../kubernetes/api/objects/meta";
+import type { Node, Pod, PodDisruptionBudget } from "../../kubernetes/api/types";
 import type { Cluster } from "../../cluster/cluster";
 import { SECOND, type Micros } from "../../machine/kernel/time";
 import { baseName } from "../../shared/text/path";
+import { parseTime } from "../../shared/time/time";
+import type { ProblemValues } from "../model/problems";
 import { apiCallOf } from "../views/message-view";
 import type { ProblemCollector, ProblemInput } from "./input";
 
@@ -11,26 +14,39 @@ import type { ProblemCollector, ProblemInput } from "./input";
 const RETRY_DELAY = 5 * SECOND;
 const RETRY_WINDOW = RETRY_DELAY + 2 * SECOND;
 const TOO_MANY_REQUESTS = 429;
+/** A drain reads each evicted pod once a second. No other command reads one this often within `RETRY_WINDOW`. */
+const MIN_POLLS = 4;
+/** A kubelet that works has removed a pod this long after its grace period. */
+const REMOVAL_DELAY = 5 * SECOND;
 
-/** The recent requests that were rejected with 429, and whose client still runs. */
-function rejections({ kernel }: Cluster): { readonly path: string; readonly at: Micros }[] {
+interface Call {
+  readonly client: object;
+  readonly method: string;
+  readonly path: string;
+  readonly status: number | undefined;
+  readonly at: Micros;
+}
+
+/** The recent requests to an API server whose client still runs. */
+function recentCalls({ kernel }: Cluster): Call[] {
   return (kernel.trace.loudSince(kernel.now - RETRY_WINDOW) ?? []).flatMap((message) => {
     const { client, server } = message.exchange?.connection ?? {};
     if (message.kind !== "response" || !client?.alive || baseName(server?.name ?? "") !== "kube-apiserver")
       return [];
     const { request, response } = apiCallOf(message);
-    return response.status === TOO_MANY_REQUESTS ? { path: request.path, at: message.sent } : [];
+    return { client, method: request.method, path: request.path, status: response.status, at: message.sent };
   });
 }
+
+const isRejectedEviction = ({ status, path }: Call): boolean =>
+  status === TOO_MANY_REQUESTS && path.includes("/eviction");
 
 /** The time at which a drain repeats an eviction that a budget has rejected. In the past if there is none. */
 export function nextEvictionAttempt(cluster: Cluster): Micros {
   const { podDisruptionBudgets, nodes } = cluster.recorded;
   if (podDisruptionBudgets.size === 0 || ![...nodes.values()].some(({ spec }) => spec.unschedulable))
     return 0;
-  return (
-    (rejections(cluster).findLast(({ path }) => path.includes("/eviction"))?.at ?? -Infinity) + RETRY_DELAY
-  );
+  return (recentCalls(cluster).findLast(isRejectedEviction)?.at ?? -Infinity) + RETRY_DELAY;
 }
 
 const protects = ({ metadata, spec }: PodDisruptionBudget, pod: Pod): boolean =>
@@ -38,21 +54,61 @@ const protects = ({ metadata, spec }: PodDisruptionBudget, pod: Pod): boolean =>
   pod.metadata.deletionTimestamp === undefined &&
   compileLabelSelector(spec.selector).matches(pod.metadata.labels);
 
-export function addDrainProblems({ cluster, hosts }: ProblemInput, found: ProblemCollector): void {
-  const { podDisruptionBudgets, pods } = cluster.recorded;
-  const budgets = [...podDisruptionBudgets.values()].filter(({ status }) => status.disruptionsAllowed <= 0);
-  const cordoned =
-    budgets.length === 0 ? [] : [...hosts.values()].filter(({ node }) => node?.schedulable === false);
-  const paths = cordoned.length === 0 ? [] : rejections(cluster).map(({ path }) => path);
-  if (paths.length === 0) return;
-  const isRejected = ({ metadata: { namespace, name } }: Pod): boolean =>
-    paths.some((path) => path.startsWith(`/api/v1/namespaces/${namespace}/pods/${name}/eviction`));
-  for (const { id: host } of cordoned) {
-    const rejected = [...pods.values()].filter((pod) => pod.spec.nodeName === host && isRejected(pod));
-    const budget = budgets.find((one) => rejected.some((pod) => protects(one, pod)));
-    if (budget === undefined) continue;
-    const { currentHealthy: ready, desiredHealthy: want } = budget.status;
-    const values = { host, name: budget.metadata.name, ready, want };
-    found.add({ key: "drain-blocked", values, severity: "warning", subject: { kind: "host", id: host } });
+const pathOf = ({ metadata: { namespace, name } }: Pod): string =>
+  `/api/v1/namespaces/${namespace}/pods/${name}`;
+
+const podsOn = ({ recorded }: Cluster, { metadata }: Node): Pod[] =>
+  [...recorded.pods.values()].filter(({ spec }) => spec.nodeName === metadata.name);
+
+/** The budget that rejects the evictions of a running drain. */
+export function blockingBudget(cluster: Cluster, node: Node): PodDisruptionBudget | undefined {
+  if (!node.spec.unschedulable) return undefined;
+  const all = [...cluster.recorded.podDisruptionBudgets.values()];
+  const budgets = all.filter(({ status }) => status.disruptionsAllowed <= 0);
+  const calls = budgets.length === 0 ? [] : recentCalls(cluster).filter(isRejectedEviction);
+  if (calls.length === 0) return undefined;
+  const rejected = podsOn(cluster, node).filter((pod) =>
+    calls.some(({ path }) => path.startsWith(`${pathOf(pod)}/eviction`)),
+  );
+  return budgets.find((one) => rejected.some((pod) => protects(one, pod)));
+}
+
+export const blockedDrain = (
+  host: string,
+  { metadata, status }: PodDisruptionBudget,
+): ProblemValues["drain-blocked"] => ({
+  host,
+  name: metadata.name,
+  ready: status.currentHealthy,
+  want: status.desiredHealthy,
+});
+
+/** The terminating pods that a running drain waits for, and that do not go away by themselves. */
+export function waitingDrain(cluster: Cluster, node: Node): ProblemValues["drain-waits"] | undefined {
+  if (!node.spec.unschedulable) return undefined;
+  const isReady = conditionHolds(node.status.conditions, "Ready");
+  const stuck = podsOn(cluster, node).filter(
+    ({ metadata: { deletionTimestamp } }) =>
+      deletionTimestamp && (!isReady || cluster.kernel.now > parseTime(deletionTimestamp) + REMOVAL_DELAY),
+  );
+  const reads = stuck.length === 0 ? [] : recentCalls(cluster).filter(({ method }) => method === "GET");
+  const byClient = [...Map.groupBy(reads, ({ client }) => client).values()];
+  const awaited = stuck.filter((pod) =>
+    byClient.some((calls) => calls.filter(({ path }) => path === pathOf(pod)).length >= MIN_POLLS),
+  );
+  if (awaited.length === 0) return undefined;
+  // The kubelet confirms by deleting the pod without a grace period.
+  const isConfirmed = awaited.every(({ metadata }) => metadata.deletionGracePeriodSeconds === 0);
+  const finalizers = [...new Set(awaited.flatMap(({ metadata }) => metadata.finalizers ?? []))];
+  return { host: node.metadata.name, count: awaited.length, ...(isConfirmed && { finalizers }) };
+}
+
+export function addDrainProblems({ cluster }: ProblemInput, found: ProblemCollector): void {
+  for (const node of cluster.recorded.nodes.values()) {
+    const [budget, values] = [blockingBudget(cluster, node), waitingDrain(cluster, node)];
+    const id = node.metadata.name;
+    const details = { severity: "warning", subject: { kind: "host", id } } as const;
+    if (budget) found.add({ key: "drain-blocked", values: blockedDrain(id, budget), ...details });
+    if (values) found.add({ key: "drain-waits", values, ...details });
   }
 }

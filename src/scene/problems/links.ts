@@ -14,6 +14,7 @@ import { afterFirst, firstPart } from "../../shared/text/path";
 import { parseTime } from "../../shared/time/time";
 import type { Problem, ProblemSubject } from "../model/problems";
 import { closedPortLinks } from "./closed-ports";
+import { deletedWorkloadOf, WORKLOAD_KINDS } from "./deleted-workloads";
 import { failedLookupLinks } from "./failed-lookups";
 import { externalNamePolicy, ingressControllerLinks, runningControllers } from "./ingress-controllers";
 import { detailsOf, START_TIMEOUT, type ProblemCollector, type ProblemInput } from "./input";
@@ -105,14 +106,6 @@ const storedLinks = memoizeByVersion(
   },
 );
 
-const WORKLOAD_KINDS: ReadonlySet<string> = new Set([
-  "Deployment",
-  "StatefulSet",
-  "DaemonSet",
-  "ReplicaSet",
-  "Pod",
-]);
-
 /** A Service that came with a workload which was rejected probably has the right selector. */
 function withRejection({ applies }: Cluster, found: BrokenLink): BrokenLink {
   if (found.key !== "no-pods-selected") return found;
@@ -125,7 +118,15 @@ function withRejection({ applies }: Cluster, found: BrokenLink): BrokenLink {
 function problemOf(cluster: Cluster, found: BrokenLink): Problem {
   const { gateway, message, ...link } = withRejection(cluster, found);
   const subject = subjectOf(cluster, gateway ?? link.link.from);
-  return { ...link, severity: "warning", subject, ...detailsOf(fieldIn(link.link.from, ""), message) };
+  const details = detailsOf(fieldIn(link.link.from, ""), message);
+  const problem: Problem = { ...link, severity: "warning", subject, ...details };
+  const isUnexplained = link.key === "no-pods-selected" && !link.similar?.rejectedKind;
+  const service = isUnexplained ? cluster.recorded.services.get(subject.id) : undefined;
+  const deleted = service && deletedWorkloadOf(cluster, service);
+  if (!deleted) return problem;
+  // No field of the Service is wrong.
+  const { check: _selector, ...rest } = problem;
+  return { ...rest, similar: { name: deleted.name, deletedKind: deleted.kind } };
 }
 
 /** The link that causes a problem which is listed anyway. */

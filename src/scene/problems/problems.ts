@@ -1,7 +1,6 @@
 /** Derives the cluster's status: every active fault, and every difference from the desired state. */
 import type { Problem, ProblemKey, ProblemLists, Severity } from "../model/problems";
 import { addControlPlaneProblems } from "./control-plane";
-import { addDrainProblems } from "./drains";
 import { addFaultProblems } from "./faults";
 import { ProblemCollector, START_TIMEOUT, type ProblemInput } from "./input";
 import { lazyLinks } from "./lazy-links";
@@ -48,6 +47,7 @@ const KEY_RANK: Readonly<Record<ProblemKey, number>> = {
   "node-not-registered": 7,
   "node-condition": 7,
   "drain-blocked": 7,
+  "drain-waits": 7,
   "volume-lost": 8,
   "claim-blocked": 8,
   "volume-mismatch": 8,
@@ -97,12 +97,12 @@ export function problemsOf(input: ProblemInput): ProblemLists {
   addFaultProblems(input, found);
   addMachineProblems(input, found);
   addNodeProblems(input, found);
-  addDrainProblems(input, found);
   addWorkloadProblems(input, found);
   addSiteProblems(input, found);
   addStorageProblems(input, found);
   addServiceProblems(input, found);
   const lazy = lazyLinks.ifLoaded;
+  lazy?.addDrainProblems(input, found);
   lazy?.addLinkProblems(input, found);
   const toList = (problems: readonly Problem[]): readonly Problem[] => {
     const all = isBuildConverging(input) ? problems.map(asProgress) : problems;

@@ -11,6 +11,7 @@ import { trafficView } from "../views/outside-view";
 import type { Source } from "../source";
 import { isUninitialized } from "../start-stop/component-state";
 import { changedAt } from "../true-time";
+import { drainReasons } from "./drain";
 import { faultReasons, minorFaults } from "./faults";
 import { missingComponents } from "./component-reasons";
 import { because, type Reason, type Why } from "./reasons";
@@ -88,6 +89,7 @@ function nodeReasons(source: Source, host: string): readonly Reason[] {
         ? because("silent", { host, seconds })
         : because("unready", { host, message: ready?.message ?? "" });
   return [
+    ...drainReasons(source, node),
     ...(node.spec.podCIDR
       ? []
       : missingComponents(source, "kube-controller-manager").map(() => because("no-pod-cidr", { host }))),

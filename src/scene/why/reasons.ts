@@ -8,7 +8,7 @@ import type { OfContainer } from "../../cluster/diagnosis/pod";
 import type { HoldReason } from "../../cluster/diagnosis/progress";
 import type { RefusedDataDirectory } from "../../shared/contracts/refused-directory";
 import type { ScalingDecision } from "../application/scaling-decision";
-import type { FatalProbe, Problem, StorageProblems } from "../model/problems";
+import type { FatalProbe, Problem, ProblemValues, StorageProblems } from "../model/problems";
 import type { Component } from "../../shared/contracts/components";
 import type { FaultName } from "../../shared/contracts/faults";
 import type { AccessReasons } from "./access-reasons";
@@ -268,6 +268,9 @@ export interface Reasons
   silent: OfHost & { readonly seconds: number };
   unready: OfHost & { readonly message: string };
   "disk-pressure": OfHost;
+  /** `text` is the value of the budget's `field`. */
+  "drain-blocked": ProblemValues["drain-blocked"] & { readonly field: string; readonly text: string };
+  "drain-waits": ProblemValues["drain-waits"];
   cordoned: OfHost;
   "no-pod-cidr": OfHost;
   uninitialized: OfHost;

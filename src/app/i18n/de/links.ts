@@ -21,11 +21,13 @@ const missing: LinkMessages["missing"] = (kind, name, similar, key) =>
       : `${kind} ${name} gibt es nicht${but(similar)}`;
 
 const noMatch = (_: object, similar: Similar): string =>
-  similar?.rejectedKind
-    ? `Kein Pod passt zum Selector, und ${similar.rejectedKind} ${similar.name} wurde abgelehnt.`
-    : similar?.namespace
-      ? `Pods mit ${similar.name} liegen im Namespace ${similar.namespace}.`
-      : `Kein Pod passt zum Selector${similar ? `, aber es gibt ${similar.name}` : ""}.`;
+  similar?.deletedKind
+    ? `Seine Pods fehlen, weil ${similar.deletedKind} ${similar.name} gelöscht wurde.`
+    : similar?.rejectedKind
+      ? `Kein Pod passt zum Selector, und ${similar.rejectedKind} ${similar.name} wurde abgelehnt.`
+      : similar?.namespace
+        ? `Pods mit ${similar.name} liegen im Namespace ${similar.namespace}.`
+        : `Kein Pod passt zum Selector${similar ? `, aber es gibt ${similar.name}` : ""}.`;
 
 const ports = (open: readonly number[]): string => open.slice(0, 3).join(", ");
 

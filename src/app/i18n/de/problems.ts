@@ -96,6 +96,8 @@ export const problems: ProblemMessages = {
   "etcd-members": ({ up, total }) => `etcd: ${up} von ${total} Mitgliedern aktiv`,
   "etcd-split": ({ count }) => `etcd ist in ${count} Cluster zerfallen`,
   "drain-blocked": ({ host, name }) => `das Budget ${name} blockiert den Drain von ${host}`,
+  "drain-waits": ({ host, count }) =>
+    `der Drain von ${host} wartet auf ${count} ${count === 1 ? "Pod" : "Pods"} in Terminating`,
   "no-leader": ({ name }) => `${name} hat keinen Leader`,
   "several-leaders": ({ name, count }) => `${count} Instanzen von ${name} arbeiten gleichzeitig`,
   fault: ({ fault, target }) => FAULTS[fault](target),

@@ -2,12 +2,14 @@
 import { X509_ERROR } from "../../../shared/kubernetes/messages";
 import type { CaptionMessages } from "../../../scene/narration/caption-messages";
 import { isPullError } from "../../../shared/kubernetes/image-errors";
+import { joinSentences } from "../caption-lines";
 import { closingCaption, linkCaption, type ClosingMessages } from "../closing-caption";
 import type { StoryMessages } from "../en/story";
 import { formatUserAction } from "../action-messages";
 import { nameList } from "../name-list";
 import { schedulerReasons } from "../refusal";
 import { faultCaptions, leakCaption } from "./faults";
+import { deletionWait, drainWait, lossesText, recoveredSentence } from "./endings";
 import { obstacleText } from "./obstacles";
 import { plural, by } from "./plural";
 import { links } from "./links";
@@ -16,7 +18,7 @@ import { refusedSentence, unsentSentences } from "./refusals";
 import { trafficCaptions } from "./traffic-captions";
 import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
-import { actor, failureText, workloadCaptions } from "./workload-captions";
+import { actor, failureText, remainingText, workloadCaptions } from "./workload-captions";
 import { kubeletCallCaptions } from "./kubelet-calls";
 import { autoscalerCaptions } from "./autoscaler-captions";
 import { mechanismCaptions } from "./mechanism-captions";
@@ -93,6 +95,8 @@ const closing: ClosingMessages = {
   down: (hosts) => `${listed(hosts, "Nodes")} sind ausgefallen.`,
   unreplaced: (pod) => `Das StatefulSet ersetzt ${pod} nicht, solange der alte Pod noch laufen könnte.`,
   failure: failureText,
+  deletionWait,
+  drainWait,
   also: (problem) => `Außerdem: ${problem}.`,
   lastError: (error) => `Der letzte Fehler: ${error}.`,
 };
@@ -222,8 +226,7 @@ const captionMessages: StoryMessages["captions"] = {
   "leases-taken": ({ hosts, processes, wasFree, controlPlane }) => [
     controlPlane === "managed"
       ? `Die Leader-Wahl ist beendet: ${listed(processes, "Prozesse")}.`
-      : `${listed(hosts, "Nodes")} ${by([...new Set(hosts)], "führt", "führen")} jetzt: ` +
-        `${listed(processes, "Prozesse")}.`,
+      : `${hosts[0]} führt jetzt: ${listed(processes, "Prozesse")}.`,
     wasFree
       ? "Der Leader-Lease war frei. Die erste Instanz, die ihn übernimmt, wird Leader."
       : "Der Leader-Lease ist abgelaufen. Die erste Instanz, die ihn übernimmt, wird Leader.",
@@ -455,6 +458,10 @@ const captionMessages: StoryMessages["captions"] = {
       : "Das steht nur in etcd. Erst ein Controller macht etwas daraus.",
   ],
 
+  recovered: (values) => [
+    recoveredSentence(values),
+    joinSentences(lossesText(values), values.remaining && remainingText(values.remaining)),
+  ],
   "problem-remains": (values) => closingCaption(values, closing),
 };
 

@@ -7,6 +7,7 @@ import { baseName } from "../../../shared/text/path";
 import { httpErrorText } from "./problems";
 import { denialReason } from "./policy-denial";
 import { nameList } from "../name-list";
+import { deletionWait, drainWait } from "./endings";
 import { decimalText, spanText } from "../units";
 import { instanceName } from "./start-stop";
 import { scalingDecisionText } from "./scaling-decision";
@@ -113,7 +114,7 @@ const reasons: WhyMessages["reasons"] = {
   ending: ({ seconds }) =>
     seconds > 0 ? `Der Pod soll enden und hat dafür noch ${seconds} s.` : "Der Pod soll enden.",
   "ending-unheard": ({ host }) =>
-    `Der Pod soll enden, aber ${host} schweigt: Niemand kann sagen, ob es geschehen ist.`,
+    `Der Pod soll enden, aber ${host} schweigt: Niemand kann sagen, ob es geschehen ist. ${deletionWait}`,
   "ending-unready": ({ host }) =>
     `Der Pod soll enden, aber ${host} ist nicht bereit und hat ihn noch nicht beendet.`,
   "tolerates-unready": ({ host, seconds }) =>
@@ -322,6 +323,11 @@ const reasons: WhyMessages["reasons"] = {
     `${host} hat keine Adressen für Pods: Es laufen keine Controller, die sie vergeben.`,
   uninitialized: ({ host }) =>
     `${host} hat den Taint „uninitialized“. Er hält Pods fern, bis der Cloud-Controller-Manager ihn entfernt.`,
+  "drain-blocked": ({ name, field, text, ready, want }) =>
+    `Das PodDisruptionBudget ${name} blockiert den Drain: Mit spec.${field}: ${text} verlangt es ${want} ` +
+    `${want === 1 ? "bereiten Pod" : "bereite Pods"} und hat ${ready}. ` +
+    "Der Drain versucht es weiter, bis das Budget eine Räumung erlaubt.",
+  "drain-waits": (values) => `Ein Drain wartet auf Pods dieses Nodes in Terminating. ${drainWait(values)}`,
   cordoned: ({ host }) => `${host} ist gesperrt (cordon) und nimmt keine neuen Pods auf.`,
   "believed-ready": ({ host }) => `Der Cluster hält ${host} noch für bereit.`,
   "node-fine": ({ host, seconds }) => `${host} ist seit ${span(seconds)} bereit.`,

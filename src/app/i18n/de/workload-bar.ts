@@ -48,6 +48,7 @@ export const workloadBar: Pick<Translations["text"], "release" | "ledger"> = {
     reported: (count) => `Gemeldet: ${count} bereit`,
     responding: (count) =>
       count === 0 ? "Keiner antwortet" : `Nur ${count} ${count === 1 ? "antwortet" : "antworten"}`,
+    cutOff: (count: number) => `${count} auf abgeschnittenem Node`,
     terminating: (count) => `${count} Terminating`,
     surplus: (count) => `${count} mehr als gewünscht`,
     noQuorum: "etcd hat kein Quorum",

@@ -34,11 +34,13 @@ const missing: LinkMessages["missing"] = (kind, name, similar, key) =>
       : `There is no ${kind} ${name}${but("there is", similar)}`;
 
 const noMatch = (_: object, similar: Similar): string =>
-  similar?.rejectedKind
-    ? `No pod matches its selector, and the ${similar.rejectedKind} ${similar.name} was rejected.`
-    : similar?.namespace
-      ? `Pods with ${similar.name} are in the namespace ${similar.namespace}.`
-      : `No pod matches its selector${similar ? `, but some have ${similar.name}` : ""}.`;
+  similar?.deletedKind
+    ? `Its pods are gone, because the ${similar.deletedKind} ${similar.name} was deleted.`
+    : similar?.rejectedKind
+      ? `No pod matches its selector, and the ${similar.rejectedKind} ${similar.name} was rejected.`
+      : similar?.namespace
+        ? `Pods with ${similar.name} are in the namespace ${similar.namespace}.`
+        : `No pod matches its selector${similar ? `, but some have ${similar.name}` : ""}.`;
 
 const ports = (open: readonly number[]): string => open.slice(0, 3).join(", ");
 

@@ -97,6 +97,7 @@ export const problems: ProblemMessages = {
   "etcd-members": ({ up, total }) => `etcd: ${up} of ${total} members up`,
   "etcd-split": ({ count }) => `etcd is split into ${count} clusters`,
   "drain-blocked": ({ host, name }) => `the budget ${name} blocks the drain of ${host}`,
+  "drain-waits": ({ host, count }) => `the drain of ${host} waits for ${plural(count, "terminating pod")}`,
   "no-leader": ({ name }) => `${name} has no leader`,
   "several-leaders": ({ name, count }) => `${count} instances of ${name} act at once`,
   fault: ({ fault, target }) => FAULTS[fault](target),

@@ -4,11 +4,13 @@ import type { CaptionKey, CaptionMessages } from "../../../scene/narration/capti
 import type { Problem } from "../../../scene/model/problems";
 import { isPullError } from "../../../shared/kubernetes/image-errors";
 import type { CauseMessages } from "../caption-cause";
+import { joinSentences } from "../caption-lines";
 import { closingCaption, linkCaption, type ClosingMessages } from "../closing-caption";
 import { formatUserAction } from "../action-messages";
 import { nameList } from "../name-list";
 import { schedulerReasons } from "../refusal";
 import { faultCaptions, leakCaption } from "./fault-captions";
+import { deletionWait, drainWait, lossesText, recoveredSentence } from "./endings";
 import { obstacleText } from "./obstacles";
 import { plural } from "./plural";
 import { links } from "./links";
@@ -18,7 +20,7 @@ import { storageCaptions } from "./storage-captions";
 import { trafficCaptions } from "./traffic-captions";
 import { startStopCaptions, TAINTS } from "./start-stop";
 import { views } from "./views";
-import { actor, failureText, workloadCaptions } from "./workload-captions";
+import { actor, failureText, remainingText, workloadCaptions } from "./workload-captions";
 import { kubeletCallCaptions } from "./kubelet-calls";
 import { autoscalerCaptions } from "./autoscaler-captions";
 import { mechanismCaptions } from "./mechanism-captions";
@@ -112,6 +114,8 @@ const closing: ClosingMessages = {
   down: (hosts) => `${listed(hosts, "nodes")} are down.`,
   unreplaced: (pod) => `The StatefulSet does not replace ${pod} while the old pod might still be running.`,
   failure: failureText,
+  deletionWait,
+  drainWait,
   also: (problem) => `Also a problem: ${problem}.`,
   lastError: (error) => `The last error: ${error}.`,
 };
@@ -233,7 +237,7 @@ const captionMessages: StoryMessages["captions"] = {
   "leases-taken": ({ hosts, processes, wasFree, controlPlane }) => [
     controlPlane === "managed"
       ? `Leader election has finished for ${listed(processes, "processes")}.`
-      : `${listed(hosts, "nodes")} ${it([...new Set(hosts)], "leads", "lead")} now: ${listed(processes, "processes")}.`,
+      : `${hosts[0]} leads now: ${listed(processes, "processes")}.`,
     wasFree
       ? "The leader lease was free. The first instance to acquire it becomes the leader."
       : "The leader lease expired. The first instance to acquire it becomes the leader.",
@@ -461,6 +465,10 @@ const captionMessages: StoryMessages["captions"] = {
       : "This only changes data in etcd. It has no effect until a controller acts on it.",
   ],
 
+  recovered: (values) => [
+    recoveredSentence(values),
+    joinSentences(lossesText(values), values.remaining && remainingText(values.remaining)),
+  ],
   "problem-remains": (values) => closingCaption(values, closing),
 };
 

@@ -4,6 +4,7 @@ import type { PolicyPeerView, Reasons } from "../../../scene/why/reasons";
 import type { CaptionKey } from "../../../scene/narration/caption-messages";
 import type { Component } from "../../../shared/contracts/components";
 import { nameList } from "../name-list";
+import { deletionWait, drainWait } from "./endings";
 import { spanText } from "../units";
 import { instanceName } from "./start-stop";
 import { baseName } from "../../../shared/text/path";
@@ -139,7 +140,7 @@ const reasons: WhyMessages["reasons"] = {
   ending: ({ seconds }) =>
     seconds > 0 ? `It is terminating, with ${seconds} s of its grace period left.` : "It is terminating.",
   "ending-unheard": ({ host }) =>
-    `It is terminating, but ${host} is unreachable and cannot confirm that it has stopped.`,
+    `It is terminating, but ${host} is unreachable and cannot confirm that it has stopped. ${deletionWait}`,
   "ending-unready": ({ host }) => `It is terminating, but ${host} is not ready and has not stopped it yet.`,
   "tolerates-unready": ({ host, seconds }) =>
     `${host} reports that it is not ready. Unless that changes, this pod is evicted in ${seconds} s.`,
@@ -338,6 +339,10 @@ const reasons: WhyMessages["reasons"] = {
   "no-pod-cidr": ({ host }) => `${host} has no pod CIDR, because no controllers are running to assign one.`,
   uninitialized: ({ host }) =>
     `${host} has the taint “uninitialized”. It blocks scheduling until the cloud controller manager removes it.`,
+  "drain-blocked": ({ name, field, text, ready, want }) =>
+    `The disruption budget ${name} blocks the drain: with spec.${field}: ${text}, it needs ${want} healthy ` +
+    `${want === 1 ? "pod" : "pods"} and has ${ready}. The drain retries until the budget allows an eviction.`,
+  "drain-waits": (values) => `A drain waits for this node’s terminating pods. ${drainWait(values)}`,
   cordoned: ({ host }) => `${host} is cordoned: it accepts no new pods.`,
   "believed-ready": ({ host }) => `${host} is still reported as Ready.`,
   "node-fine": ({ host, seconds }) => `${host} has been ready for ${span(seconds)}.`,

@@ -56,6 +56,7 @@ export const workloadBar = {
     reported: (count: number) => `Reported: ${count} ready`,
     responding: (count: number) =>
       count === 0 ? "None responds" : `Only ${count} ${count === 1 ? "responds" : "respond"}`,
+    cutOff: (count: number) => `${count} on a node that is cut off`,
     terminating: (count: number) => `${count} Terminating`,
     surplus: (count: number) => `${count} more than desired`,
     noQuorum: "etcd has no quorum",

@@ -138,6 +138,7 @@ export const PROBLEM_SOURCES: Readonly<Record<ProblemKey, Source>> = {
   "site-pods": "placement",
   undisclosed: "placement",
   "drain-blocked": "budgets",
+  "drain-waits": "placement",
   requests: "endpoints",
   pods: "pod",
   "pod-changing": "pod",

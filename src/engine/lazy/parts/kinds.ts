@@ -6,6 +6,8 @@ import { authorizationObserver } from "../../../kubernetes/apiserver/auth/author
 import { volumeObserver } from "../../../kubernetes/node/kubelet/volumes/volume-observer";
 import { clusterVersionsOf } from "../../../scene/versions/cluster-versions";
 import { lazyVersions } from "../../../scene/versions/lazy-versions";
+import { lazyRecoveries } from "../../../scene/narration/lazy-recoveries";
+import { Recoveries } from "../../../scene/narration/recoveries";
 import { lazyRollouts } from "../../../scene/rollouts/lazy-rollouts";
 import { Openings } from "../../../scene/rollouts/openings";
 import { Rollouts } from "../../../scene/rollouts/rollouts";
@@ -19,6 +21,7 @@ import { recordAuthorization, volumeRecorder } from "../../../scene/narration/me
 import { ingressViews } from "../../../scene/views/ingress-views";
 import { lazyIngress } from "../../../scene/views/lazy-ingress";
 import { lazyLinks } from "../../../scene/problems/lazy-links";
+import { addDrainProblems } from "../../../scene/problems/drains";
 import { addLinkProblems } from "../../../scene/problems/links";
 import { whyIngressOrGateway } from "../../../scene/why/ingress";
 import { guardsOf, explainPolicy, whyShutOut, whyStopped } from "../../../scene/why/policy";
@@ -116,6 +119,7 @@ lazyPolicyNarration.provide({
 lazyVersions.provide(clusterVersionsOf);
 lazyPodCpu.provide(addPodCpu);
 lazyWaits.provide((cluster) => new WorkloadWaits(cluster));
+lazyRecoveries.provide((cluster) => new Recoveries(cluster));
 lazyRollouts.provide({
   openings: (recorded) => new Openings(recorded),
   rollouts: (cluster) => new Rollouts(cluster),
@@ -124,6 +128,6 @@ lazyMechanismNarration.provide((cluster) => new MechanismCaptions(cluster));
 authorizationObserver.provide(recordAuthorization);
 volumeObserver.provide(volumeRecorder);
 lazyIngress.provide({ views: ingressViews, why: whyIngressOrGateway });
-lazyLinks.provide({ addLinkProblems, explainProblems });
+lazyLinks.provide({ addDrainProblems, addLinkProblems, explainProblems });
 podFeatures.provide({ pullSecrets, runHook, fileValue, storageProblem });
 lazyDisks.provide(Disks);

@@ -52,6 +52,7 @@ const NOUNS = [
   "cloud API",
   "cluster",
   "command",
+  "control plane",
   "disks?",
   "disruption budget",
   "first user request",

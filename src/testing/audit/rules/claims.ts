@@ -325,6 +325,14 @@ export const CLAIMS: Claims = {
   "users-fail": { outcome: hasFailureCause },
   "not-let-in": NETWORK,
   "not-let-out": NETWORK,
+  recovered: {
+    holds: ({ values: { machines, remaining } }, truth) =>
+      (machines
+        .flatMap((host) => nodeNamed(truth, host) ?? [])
+        .some((node) => !hasCondition(node, "Ready")) &&
+        "a recovered machine is not Ready") ||
+      (remaining && problemContradiction(remaining, truth)),
+  },
   "problem-remains": {
     outcome: hasFailureCause,
     holds: ({ values: { problem, rootCause } }, truth) =>

@@ -167,6 +167,12 @@ function objectContradiction(
           (one) => one.metadata.name === values.name && countAt(one, "status.disruptionsAllowed") === 0,
         ) && "no such budget blocks evictions"
       );
+    case "drain-waits":
+      return (
+        objectsOfKind(truth, "Pod").filter(
+          (pod) => at(pod, "spec.nodeName") === values.host && pod.metadata.deletionTimestamp,
+        ).length < values.count && "fewer pods are terminating on that node"
+      );
     case "claim-held":
       return heldClaim(values, subject.id, truth);
     case "volume-held":

@@ -15,6 +15,7 @@ const CONSTANTS: { readonly [Key in CaptionKey | ProblemKey]?: string } = {
   "claim-held": "kubernetes.io/pvc-protection",
   "volume-held": "kubernetes.io/pv-protection",
   "component-exited": "10 20",
+  "drain-waits": "skip-wait-for-delete-timeout",
   "endpoints-added": "kube-proxy",
   "endpoints-removed": "kube-proxy",
   "first-user-served": "kube-proxy web",

@@ -330,5 +330,12 @@ export const CAPTION_SAMPLES: { readonly [Key in CaptionKey]: readonly CaptionMe
   ],
   "not-let-in": [BLOCKED],
   "not-let-out": [BLOCKED, { ...BLOCKED, port: 53 }],
+  recovered: [
+    { machines: [host], components: [], replacedPods: 2, movedPods: 2, lostPods: 1, failedRequests: 37 },
+    { machines: ["master-1"], components: [], blockedWrites: true, keptPods: true, remaining: NODE_DOWN },
+    { machines: [], components: [{ host, name: "kubelet" }] },
+    { machines: [], components: [], link: { from: host, to: "worker-2" } },
+    { machines: [], components: [] },
+  ],
   "problem-remains": [{ problem: NODE_DOWN, usersFail: true, unreplaced: "db-0" }],
 };

@@ -61,6 +61,7 @@ export const PROBLEM_SAMPLES: { readonly [Key in ProblemKey]: readonly ProblemVa
   "evictions-held": [{ down: 3, total: 4 }],
   "node-condition": [{ host, condition: "DiskPressure" }],
   "node-starting": [{ host }],
+  "drain-waits": [{ host, count: 2 }],
   "drain-blocked": [{ host, name, ready: 2, want: 3 }],
   "master-joining": [MASTER],
   "master-leaving": [MASTER],

@@ -14,12 +14,19 @@ import { without } from "./without";
 export const useDrains = create<Readonly<Record<string, string>>>()(() => ({}));
 
 /** True for a cordoned node that has only the pods that a drain leaves: static pods, and those of DaemonSets. */
-export const isDrained = (scene: Pick<Scene, "hosts" | "pods"> | null, host: string): boolean =>
+export const isCordonedAndEmpty = (scene: Pick<Scene, "hosts" | "pods"> | null, host: string): boolean =>
   scene?.hosts[host]?.node?.schedulable === false &&
   Object.values(scene.pods).every(
     ({ node, system, recorded, workload }) =>
       node !== host || system || !recorded || workload.startsWith("DaemonSet/"),
   );
+
+/** True if such a node is empty because its pods were evicted since it last accepted new ones. */
+export const isDrained = (scene: Pick<Scene, "hosts" | "pods" | "captions"> | null, host: string): boolean =>
+  isCordonedAndEmpty(scene, host) &&
+  scene?.captions.findLast(
+    ({ key, values }) => (key === "pods-moved-on" || key === "node-uncordoned") && values.host === host,
+  )?.key === "pods-moved-on";
 
 const WIDTH = 200;
 

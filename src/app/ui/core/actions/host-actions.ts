@@ -9,7 +9,7 @@ import { noteKubectl } from "../session/kubectl-log";
 import { getLayer, inspect, openLayer } from "../navigation/navigation";
 import type { LayerOf } from "../navigation/layers";
 import { addWorker, workerLimitReason } from "./adding-workers";
-import { drain, isDrained, stopDraining, useDrains } from "./draining";
+import { drain, isCordonedAndEmpty, stopDraining, useDrains } from "./draining";
 import { LOAD_STEPS, setLoad } from "./load";
 import { requestOrToast, attempt, cordonRequest } from "./requests";
 import { proxyNodeOf } from "./start-stop";
@@ -134,7 +134,7 @@ const drainAction: Action = {
   id: "drain",
   group: "selected",
   main: ({ entity }) => (isDraining(entity?.id) ? text.selection.stop : text.menu.drain),
-  isMain: ({ scene, entity }) => isDraining(entity?.id) || !isDrained(scene, entity?.id ?? ""),
+  isMain: ({ scene, entity }) => isDraining(entity?.id) || !isCordonedAndEmpty(scene, entity?.id ?? ""),
   label: ({ entity }) => (isDraining(entity?.id) ? text.menu.stopDraining : text.menu.drain),
   of: (label, name) => text.menu.of(label, name),
   kubectl: ({ entity }) => (isDraining(entity?.id) ? "" : drainCommandLine(entity?.id ?? "")),

@@ -61,6 +61,12 @@ export function disclosedCaption(caption: CaptionView): CaptionView {
       const { remaining, ...values } = caption.values;
       return remaining && isCause(remaining) ? { ...caption, values } : caption;
     }
+    case "recovered": {
+      const { remaining } = caption.values;
+      return remaining
+        ? { ...caption, values: { ...caption.values, remaining: withoutLink(remaining) } }
+        : caption;
+    }
     case "claim-blocked":
     case "mount-failed": {
       const subject = { kind: "object", id: "" } as const;

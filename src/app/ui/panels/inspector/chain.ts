@@ -40,13 +40,25 @@ const UNKNOWN_TO_CONTROL_PLANE: ReadonlySet<Key> = new Set<Key>([
   "cloud-back",
 ]);
 
-/** Events that can silence a node. Missing heartbeats carry no cause, so it has to be inferred. */
-const SILENCE_CAUSES: ReadonlySet<Key> = new Set<Key>([
-  "power-lost",
-  "cut-off",
-  "processes-died",
-  "link-cut",
-]);
+/** True if the event can silence this node. Missing heartbeats carry no cause, so it has to be inferred. */
+function silences({ key, values, about }: CaptionView, host: string): boolean {
+  if (!about.includes(host)) return false;
+  if (key === "processes-died") return values.processes.includes("kubelet");
+  return key === "link-cut" ? about.includes("load-balancer") : key === "power-lost" || key === "cut-off";
+}
+
+const OF_ONE_LINK: ReadonlySet<Key> = new Set<Key>(["link-cut", "link-bad", "link-back"]);
+const OF_ALL_LINKS: ReadonlySet<Key> = new Set<Key>(["cut-off", "in-touch", "network-set"]);
+
+/** Maps each ID to its caption. A link that changed with all others of a machine maps to that machine's caption. */
+function captionsById(story: readonly CaptionView[]): ReadonlyMap<number, CaptionView> {
+  const wholes = story.filter(({ key }) => OF_ALL_LINKS.has(key));
+  const wholeOf = ({ key, at, about }: CaptionView): CaptionView | undefined =>
+    OF_ONE_LINK.has(key)
+      ? wholes.findLast((whole) => whole.at === at && about.includes(whole.about[0] ?? ""))
+      : undefined;
+  return new Map(story.map((caption) => [caption.id, wholeOf(caption) ?? caption]));
+}
 
 /** Symptoms that a kubelet or controller detects by timer, and the faults that can explain them. */
 const FAULTS_BY_SYMPTOM: { readonly [K in Key]?: RegExp } = {
@@ -99,9 +111,7 @@ function causeOf(
   if (fault) return fault;
   if (caption.key === "node-silent") {
     const { host } = caption.values;
-    return story.findLast(
-      ({ id, key, about }) => id < caption.id && SILENCE_CAUSES.has(key) && about.includes(host),
-    );
+    return story.findLast((one) => one.id < caption.id && silences(one, host));
   }
   const cause = byId.get(caption.cause);
   const [subject = ""] = caption.about;
@@ -127,8 +137,9 @@ export function causalChainOf(
   { from, time, really, reasons }: Pick<Why, "from" | "time" | "really" | "reasons">,
   truth: boolean,
 ): readonly Hop[] {
-  const story = all.filter(({ at }) => at <= time);
-  const byId = new Map(story.map((caption) => [caption.id, caption]));
+  const past = all.filter(({ at }) => at <= time);
+  const byId = captionsById(past);
+  const story = past.filter((caption) => byId.get(caption.id) === caption);
   const lost = reasons[0]?.key === "no-quorum" && story.findLast(({ key }) => key === "quorum-lost");
   const chain: CaptionView[] = [];
   const [known] = truth ? really : [];

@@ -12,6 +12,7 @@ const WITHOUT_PICTURE: ReadonlySet<CaptionView["key"]> = new Set([
   "leases-lost",
   "api-gone",
   "problem-remains",
+  "recovered",
 ]);
 
 /** Guesses which component's round caused a caption. The worker corrects this if it still has the round. */

@@ -132,9 +132,18 @@ interface NoteContext {
   readonly isNarrated?: boolean;
 }
 
+/** A single cut link counts only while users' requests fail. */
+const isCutOff = (host: string, problems: readonly Problem[]): boolean =>
+  problems.some(
+    ({ key, values }) =>
+      key === "link-cut" &&
+      values.host === host &&
+      (values.others > 1 || problems.some((other) => other.key === "requests")),
+  );
+
 /** The lines below a row's owner. */
 export function notesOf(
-  { workload, milestone }: RowInput,
+  { workload, pods, milestone }: RowInput,
   { reason, pending, problems, truth, isNarrated }: NoteContext,
 ): readonly Note[] {
   const { ledger } = text;
@@ -156,6 +165,8 @@ export function notesOf(
   const stillRunning = truth ? waiting.filter(({ stillRuns }) => stillRuns).length : 0;
   if (stillRunning > 0) add(ledger.stillRunning(stillRunning), "warn");
   if (truth && reallyReady < count) add(ledger.responding(reallyReady), "warn");
+  const cutOff = pods.filter((pod) => truth && pod.believedReady && isCutOff(pod.node, problems)).length;
+  if (cutOff > 0) add(ledger.cutOff(cutOff), "warn");
   if (believedReady !== count && !isNarrated && !workload.rolling) add(ledger.reported(believedReady));
   const drain = problems.find(({ key, values }) => key === "drain-blocked" && values.name === budget?.name);
   if (budget) add(ledger.budget(budget.name, budget.desiredHealthy), drain && "warn");

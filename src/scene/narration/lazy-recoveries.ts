@@ -1,0 +1,8 @@
+/** The conclusions of repaired faults. A fault that is older than this code gets one without counts. */
+import type { Cluster } from "../../cluster/cluster";
+import { Lazy } from "../../shared/lazy";
+import type { Recoveries } from "./recoveries";
+
+export const lazyRecoveries = new Lazy<(cluster: Cluster) => Recoveries>(
+  "the conclusions of repaired faults",
+);

@@ -1,0 +1,50 @@
+/** Remembers the deleted workloads, whose Services select no pods although their selectors are right. */
+import type { Cluster } from "../../cluster/cluster";
+import { controllerOf } from "../../kubernetes/api/objects/meta";
+import { compileLabelSelector } from "../../kubernetes/api/requests/selector";
+import type { Service } from "../../kubernetes/api/types";
+import { at } from "../../shared/data/record";
+
+interface DeletedWorkload {
+  readonly kind: string;
+  readonly namespace: string | undefined;
+  readonly name: string;
+  readonly labels: Readonly<Record<string, string>>;
+}
+
+export const WORKLOAD_KINDS: ReadonlySet<string> = new Set([
+  "Deployment",
+  "StatefulSet",
+  "DaemonSet",
+  "ReplicaSet",
+  "Pod",
+]);
+const MAX_REMEMBERED = 200;
+
+const records = new WeakMap<Cluster, { readonly lastFact: number; readonly all: DeletedWorkload[] }>();
+
+/** Old facts drop their objects, so each is read once. */
+function deletedWorkloads(cluster: Cluster): readonly DeletedWorkload[] {
+  const { trace } = cluster.kernel;
+  const { lastFact = 0, all = [] } = records.get(cluster) ?? {};
+  for (const fact of trace.factsAfter(lastFact)) {
+    const object = fact.kind === "object" && !fact.data.next ? fact.data.prev : undefined;
+    if (!object || !WORKLOAD_KINDS.has(object.kind) || controllerOf(object)) continue;
+    const labels = at(object, `${object.kind === "Pod" ? "" : "spec.template."}metadata.labels`) ?? {};
+    const { namespace, name = "" } = object.metadata;
+    all.push({ kind: object.kind, namespace, name, labels: labels as DeletedWorkload["labels"] });
+  }
+  records.set(cluster, { lastFact: trace.lastFact, all: all.slice(-MAX_REMEMBERED) });
+  return all;
+}
+
+/** The last deleted workload whose pods the Service would select. */
+export function deletedWorkloadOf(
+  cluster: Cluster,
+  { metadata, spec }: Service,
+): DeletedWorkload | undefined {
+  const selector = compileLabelSelector({ matchLabels: spec.selector ?? {} });
+  return deletedWorkloads(cluster).findLast(
+    ({ namespace, labels }) => namespace === metadata.namespace && selector.matches(labels),
+  );
+}
