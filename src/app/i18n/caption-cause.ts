@@ -6,6 +6,7 @@ import { joinSentences } from "./caption-lines";
 /** Short forms, for details that also explain or advise. */
 export interface CauseMessages {
   readonly noQuorum: string;
+  readonly deadBackend: string;
   readonly bug: string;
   readonly budget: (values: CaptionMessages["drain-blocked"]) => string;
   readonly mount: (object: string) => string;
@@ -80,6 +81,8 @@ function isDetailCause({ key, values }: CaptionMessage): boolean {
 
 function shortCause({ key, values }: CaptionMessage, words: CauseMessages): string | false | undefined {
   switch (key) {
+    case "you-sent":
+      return values.hasDeadBackend && words.deadBackend;
     case "you-typed":
       return values.noMajority && words.noQuorum;
     case "container-died":

@@ -251,6 +251,8 @@ export interface CaptionMessages
     readonly method: string;
     readonly path: string;
     readonly deed?: UserAction;
+    /** The load balancer counts more API servers as healthy than run. Only a beat has it. */
+    readonly hasDeadBackend?: true;
     readonly noMajority?: true;
   };
   /** Any other action, described further by `insteadOf`. */

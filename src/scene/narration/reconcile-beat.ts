@@ -104,6 +104,12 @@ function recount(beat: Beat, seen: VisibleState): Beat {
         values: { ...values, alive, ...(isPartitioned && { isPartitioned }) },
       };
     }
+    case "you-sent": {
+      const { detail } = seen.hosts.get("load-balancer")?.processes[0] ?? {};
+      return detail?.key === "backends" && detail.healthy > seen.health.apiUp
+        ? { ...beat, values: { ...beat.values, hasDeadBackend: true } }
+        : beat;
+    }
     case "you-set-traffic":
       return withFixedWorkload(beat, seen);
     case "quorum-back":

@@ -16,6 +16,7 @@ export const blamed = (sentence: string, isFault = false): CaptionLines =>
 
 export const causes: CauseMessages = {
   noQuorum: "etcd hat kein Quorum.",
+  deadBackend: "Der Load Balancer hatte den Ausfall eines API-Servers noch nicht bemerkt.",
   bug: "Das ist ein Fehler in Kubarium.",
   budget: ({ ready, want }) =>
     `Es verlangt ${plural(want, "bereiten Pod", "bereite Pods")} und hat ${ready}.`,

@@ -134,11 +134,17 @@ const captionMessages: StoryMessages["captions"] = {
       `${byLesson ? "Die Lektion hat" : "Du hast"} ${byMouse ? "ausgeführt" : "eingegeben"}: ${line}`,
       noMajority,
     ),
-  "you-sent": ({ client, method, path, deed: action, noMajority }) => {
+  "you-sent": ({ client, method, path, deed: action, noMajority, hasDeadBackend }) => {
     const request = `${client ? `${client} hat` : "Du hast"} ${method} ${path} gesendet`;
     const sent = action ? `Du hast gewählt: ${formatUserAction(action, views)}` : request;
     return noMajority
-      ? [NOT_STORED, `${sent}. Die Anfrage wartet auf ein Quorum, höchstens bis zum Timeout.`]
+      ? [
+          NOT_STORED,
+          joinSentences(
+            `${sent}. Die Anfrage wartet auf ein Quorum, höchstens bis zum Timeout.`,
+            hasDeadBackend && causes.deadBackend,
+          ),
+        ]
       : sent;
   },
   "you-did": () => "Du hast eine frühere Aktion wiederholt.",

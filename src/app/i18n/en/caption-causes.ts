@@ -16,6 +16,7 @@ export const blamed = (sentence: string, isFault = false): CaptionLines =>
 
 export const causes: CauseMessages = {
   noQuorum: "etcd has no quorum.",
+  deadBackend: "The load balancer had not yet noticed that an API server is down.",
   bug: "This is a bug in Kubarium.",
   budget: ({ ready, want }) => `It needs ${plural(want, "healthy pod")} and has ${ready}.`,
   mount: (object) => `The mount of the ${object} still fails.`,

@@ -149,14 +149,17 @@ const captionMessages: StoryMessages["captions"] = {
     `Users now send ${rate === undefined ? "their requests" : `${rate} requests per second`} to the ${kind} ${name}.`,
   "you-typed": ({ line, byLesson = false, byMouse = false, noMajority }) =>
     waiting(`${byLesson ? "The lesson" : "You"} ${byMouse ? "ran" : "typed"}: ${line}`, noMajority),
-  "you-sent": ({ client, method, path, deed: action, noMajority }) => {
+  "you-sent": ({ client, method, path, deed: action, noMajority, hasDeadBackend }) => {
     const sent = action
       ? `You chose: ${formatUserAction(action, views)}`
       : `${client || "You"} sent ${method} ${path}`;
     return noMajority
       ? [
           "Your change cannot be stored: etcd has no quorum.",
-          `${sent}. The request waits for a quorum, or times out.`,
+          joinSentences(
+            `${sent}. The request waits for a quorum, or times out.`,
+            hasDeadBackend && causes.deadBackend,
+          ),
         ]
       : sent;
   },

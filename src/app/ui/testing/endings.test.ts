@@ -110,6 +110,16 @@ it("concludes a quorum's return with the master that is still down, and then tha
   expect(last.remaining).toBeUndefined();
 });
 
+it("says that the load balancer has yet to notice dead API servers, until it has", () => {
+  const story = new Story({ masters: 3 });
+  const request = { method: "DELETE", path: "/api/v1/namespaces/default/pods/none" } as const;
+  const write = (id: string): string => textOf(story.do(1, { type: "http", id, request }));
+  story.do(1, off("master-1"), off("master-2"));
+  expect(write("early")).toContain("had not yet noticed that an API server is down");
+  story.do(20);
+  expect(write("late")).toMatch(/^Your change cannot be stored(?!.*load balancer)/);
+});
+
 it("names the component, the link or the frozen machine that has recovered", () => {
   const story = new Story({ traffic: 0 });
   const unharmed = { machines: [], components: [], keptPods: true };
