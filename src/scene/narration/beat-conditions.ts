@@ -283,10 +283,9 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
   "users-fail": (_, { traffic }) => isTrafficFailing(traffic),
   "not-let-in": always,
   "not-let-out": always,
-  recovered: ({ remaining }, { problems }) =>
-    remaining
-      ? problems.some(({ key, subject }) => key === remaining.key && subject.id === remaining.subject.id)
-      : problems.every(({ severity }) => severity === "progress"),
+  recovered: (_, { problems, health }, about) =>
+    health.writes === "ok" &&
+    !problems.some((one) => one.severity === "error" && about.includes(one.subject.id)),
   "problem-remains": ({ problem }, { problems }) =>
     problems.some(
       ({ key, subject, severity }) =>

@@ -70,11 +70,12 @@ function recount(beat: Beat, seen: VisibleState): Beat {
       if (node?.word === "Ready") return beat;
       return { ...beat, values: { ...beat.values, known: true, ...(!node && { hasNoNode: true }) } };
     }
+    case "recovered":
     case "deployments-done":
     case "workloads-settled": {
       const { remaining: _before, ...values } = beat.values;
       const remaining = worstFault(seen);
-      return { ...beat, values: { ...values, ...(remaining && { remaining }) } };
+      return { ...beat, values: { ...values, ...(remaining && { remaining }) } } as Beat;
     }
     case "problem-remains": {
       const values = remainingProblem(seen);

@@ -8,7 +8,6 @@ import type { Problem, ProblemKey } from "../model/problems";
 import type { VisibleState } from "./beat-conditions";
 import type { Recovery } from "./caption-messages";
 import { awaitsLeader, QUIET_TIME } from "./problem-beats";
-import { worstFault } from "./remaining-problem";
 
 /** A cluster without problems has recovered after this long without a beat. */
 const SETTLING_TIME = 5 * SECOND;
@@ -148,8 +147,7 @@ export class Recoveries {
     if (isChanging || waited < (problems.length > 0 ? QUIET_TIME : SETTLING_TIME)) return undefined;
     const faults = this.#ended.map(({ problem }) => problem);
     const subjects = subjectsOf(faults, seen);
-    const remaining = worstFault(seen) ?? problems[0];
-    const values = { ...subjects, ...lossesOf([first, ...others], seen), ...(remaining && { remaining }) };
+    const values = { ...subjects, ...lossesOf([first, ...others], seen) };
     for (const { subject } of faults) this.#outages.delete(subject.id);
     this.#ended = [];
     const about = [...subjects.machines, ...subjects.components.map(({ host, name }) => `${host}/${name}`)];
@@ -181,6 +179,6 @@ export class Recoveries {
       config.empty && [...seen.hosts.values()].some(({ processes }) => processes.some(({ alive }) => !alive));
     // While a fault lasts, its symptoms may come and go.
     const isNews = ended.length === this.#outages.size || ended.some(({ problem }) => isCause(problem));
-    this.#ended = isNews && !isIncomplete && !blocksWrites(seen) ? ended : [];
+    this.#ended = isNews && !isIncomplete && seen.health.writes === "ok" ? ended : [];
   }
 }

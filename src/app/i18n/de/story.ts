@@ -2,7 +2,7 @@
 import { X509_ERROR } from "../../../shared/kubernetes/messages";
 import type { CaptionMessages } from "../../../scene/narration/caption-messages";
 import { isPullError } from "../../../shared/kubernetes/image-errors";
-import { joinSentences } from "../caption-lines";
+import { joinSentences, withDetail } from "../caption-lines";
 import { closingCaption, linkCaption, type ClosingMessages } from "../closing-caption";
 import type { StoryMessages } from "../en/story";
 import { formatUserAction } from "../action-messages";
@@ -464,10 +464,11 @@ const captionMessages: StoryMessages["captions"] = {
       : "Das steht nur in etcd. Erst ein Controller macht etwas daraus.",
   ],
 
-  recovered: (values) => [
-    recoveredSentence(values),
-    joinSentences(lossesText(values), values.remaining && remainingText(values.remaining)),
-  ],
+  recovered: (values) =>
+    withDetail(
+      recoveredSentence(values),
+      joinSentences(lossesText(values), values.remaining && remainingText(values.remaining)),
+    ),
   "problem-remains": (values) => closingCaption(values, closing),
 };
 

@@ -4,7 +4,7 @@ import type { CaptionKey, CaptionMessages } from "../../../scene/narration/capti
 import type { Problem } from "../../../scene/model/problems";
 import { isPullError } from "../../../shared/kubernetes/image-errors";
 import type { CauseMessages } from "../caption-cause";
-import { joinSentences } from "../caption-lines";
+import { joinSentences, withDetail } from "../caption-lines";
 import { closingCaption, linkCaption, type ClosingMessages } from "../closing-caption";
 import { formatUserAction } from "../action-messages";
 import { nameList } from "../name-list";
@@ -468,10 +468,11 @@ const captionMessages: StoryMessages["captions"] = {
       : "This only changes data in etcd. It has no effect until a controller acts on it.",
   ],
 
-  recovered: (values) => [
-    recoveredSentence(values),
-    joinSentences(lossesText(values), values.remaining && remainingText(values.remaining)),
-  ],
+  recovered: (values) =>
+    withDetail(
+      recoveredSentence(values),
+      joinSentences(lossesText(values), values.remaining && remainingText(values.remaining)),
+    ),
   "problem-remains": (values) => closingCaption(values, closing),
 };
 
