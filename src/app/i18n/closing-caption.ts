@@ -69,11 +69,15 @@ export function closingCaption(
     problem.key === "requests"
       ? recorded || linkReasonText(problem, words.links) || (message && words.lastError(message))
       : message;
-  const cause = downHosts
-    ? words.down(downHosts)
-    : rootCause
-      ? asSentence(problemMessage(words.problems, rootCause), words)
-      : own;
+  const origin = problem.follows ?? problem;
+  const cause =
+    origin.diagnosis?.key === "component"
+      ? linkReasonText(origin, words.links)
+      : downHosts
+        ? words.down(downHosts)
+        : rootCause
+          ? asSentence(problemMessage(words.problems, rootCause), words)
+          : own;
   const awaitsKubelet = problem.key === "pods" && problem.values.cause === "terminating" && rootCause;
   const more = joinSentences(
     cause,

@@ -39,7 +39,9 @@ const shortField = (path: string): string =>
   )?.[0] ?? path;
 
 /** A link always has a field, but for these, no other value of it need help. */
-const isPlaceOnly = ({ key, values, similar }: Problem): boolean =>
+const isPlaceOnly = ({ key, values, similar, diagnosis }: Problem): boolean =>
+  // Its own message names the file.
+  diagnosis?.key === "component" ||
   // An Ingress cannot name a Service of another namespace.
   (key === "broken-backend" && values.kind === "Ingress" && similar?.namespace !== undefined) ||
   (key === "no-controller" && values.cause === "not-running") ||

@@ -90,12 +90,13 @@ export function writeLazyCredentials(
   both("front-proxy-client", () => issue(frontProxy(), [["CN", "front-proxy-client"]]));
   write(`${PKI}/sa.key`, SERVICE_ACCOUNT_FILES.key);
   write(`${PKI}/sa.pub`, SERVICE_ACCOUNT_FILES.pub);
-  for (const [file, user] of [
-    ["controller-manager", "system:kube-controller-manager"],
-    ["scheduler", "system:kube-scheduler"],
-    ["super-admin", "kubernetes-super-admin"],
+  const local = `${ip}:${ADDRESSES.apiPort}`;
+  for (const [file, user, api] of [
+    ["controller-manager", "system:kube-controller-manager", local],
+    ["scheduler", "system:kube-scheduler", local],
+    ["super-admin", "kubernetes-super-admin", API],
   ] as const)
-    write(`/etc/kubernetes/${file}.conf`, { asText: () => kubeconfig(user) });
+    write(`/etc/kubernetes/${file}.conf`, { asText: () => kubeconfig(user, api) });
 }
 
 let frontProxyCa: Authority | undefined;

@@ -15,6 +15,7 @@ import type { ImagePrograms } from "../../kubernetes/node/runtime/container-prog
 import { schedulerProgram, type SchedulerOptions } from "../../kubernetes/scheduler/scheduler";
 import { extrasOf, failingProgram, flagOf, withFlagChecks } from "./component-flags";
 import { etcdContainer } from "./etcd-container";
+import { withKubeconfig, type ClientProgram } from "./kubeconfig";
 import { proxyOptions } from "../bootstrap/proxy-addon";
 import { apiServerKeys, controllerManagerKey } from "./service-account-keys";
 import { ADDRESSES, type ClusterNetwork } from "../topology";
@@ -86,6 +87,8 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
   const isLocal = (context: ContainerContext): boolean =>
     !isRestored && flagOf(context, "bind-address") === "127.0.0.1";
   const api = { ip: host.ip, port: ADDRESSES.apiPort };
+  const connected = (context: ContainerContext, program: ClientProgram): Program =>
+    (isRestored ? undefined : withKubeconfig(context, program)) ?? program(api);
   // Pods reach the API server at its Service IP, through the node's packet rules.
   const inCluster = { ip: network.api, port: 443 };
   return {
@@ -104,31 +107,41 @@ export function componentPrograms(network: ClusterNetwork, host: Host, isRestore
       tuned("manager", (context, { election, manager }) => {
         const key = isRestored ? ok(undefined) : controllerManagerKey(context);
         if (!key.ok) return failingProgram(key.error);
-        return controllerManagerProgram({
-          tokenKey: key.value,
-          apiIp: api.ip,
-          apiPort: api.port,
-          clusterCidr: range(context, "cluster-cidr", network.pods),
-          signingDuration: flagOf(context, "cluster-signing-duration"),
-          controllers: [...CONTROLLERS, FOLDER_PROVISIONER],
-          ...manager,
-          election,
-          isLocal: isLocal(context),
-        });
+        return connected(context, ({ ip, port }) =>
+          controllerManagerProgram({
+            tokenKey: key.value,
+            apiIp: ip,
+            apiPort: port,
+            clusterCidr: range(context, "cluster-cidr", network.pods),
+            signingDuration: flagOf(context, "cluster-signing-duration"),
+            controllers: [...CONTROLLERS, FOLDER_PROVISIONER],
+            ...manager,
+            election,
+            isLocal: isLocal(context),
+          }),
+        );
       }),
     ),
     [`${REGISTRY}/kube-scheduler`]: checked(
       tuned("scheduler", (context, { election }) =>
-        schedulerProgram({
-          ...(context.sandbox.hostNetwork ? api : { ...inCluster, ...secondScheduler(context) }),
-          election,
-          isLocal: isLocal(context),
-        }),
+        connected(context, (server) =>
+          schedulerProgram({
+            ...(context.sandbox.hostNetwork ? server : { ...inCluster, ...secondScheduler(context) }),
+            election,
+            isLocal: isLocal(context),
+          }),
+        ),
       ),
     ),
     [`${REGISTRY}/cloud-controller-manager`]: tuned("cloudManager", (_, { election }) =>
       cloudControllerManagerProgram({ ...api, cloudIp: ADDRESSES.cloud, election }),
     ),
+    ...addOnPrograms(inCluster),
+  };
+}
+
+function addOnPrograms(inCluster: Readonly<{ ip: string; port: number }>): ImagePrograms {
+  return {
     [`${REGISTRY}/coredns/coredns`]: ({ files }) =>
       corednsProgram({ apiServer: inCluster, corefile: () => files.read("/etc/coredns/Corefile") }),
     [`${REGISTRY}/metrics-server/metrics-server`]: ({ container: { args } }) => {

@@ -3,6 +3,7 @@ import type { PlacementRule } from "../../kubernetes/api/requests/failure-reason
 import type { PolicyDenial } from "../../shared/contracts/policy-denial";
 import type { Rejection } from "../../shared/contracts/rejection";
 import type { FieldToCheck } from "../../shared/contracts/request-trace";
+import type { ComponentDiagnosis } from "./component-values";
 import type { ContainerValues } from "./container-values";
 import type { Similar } from "./link";
 
@@ -72,6 +73,8 @@ export interface DiagnosisValues extends ContainerValues, RejectionValues {
   /** `binding`, `subject` and `role` are each a kind and a name, such as `RoleBinding reader`. */
   "other-subject": Readonly<{ binding: string; subject: string; account: string }>;
   "missing-role": Readonly<{ binding: string; role: string }>;
+
+  component: ComponentDiagnosis;
 
   /** Kubernetes' own message, which may be empty, says all that is known. */
   reported: Readonly<{ message: string }>;

@@ -74,6 +74,10 @@ export interface ProblemValues extends LinkValues {
   "link-cut": OnHost & Readonly<{ other: string; others: number }>;
   "component-down": OnHost & Named;
   "component-frozen": OnHost & Named;
+  /** The component runs, but its settings name a server that does not exist. */
+  "component-unconnected": OnHost & Named;
+  /** The kubelet runs the component from another file than its manifest. */
+  "manifest-ignored": OnHost & Named;
   "component-starting": OnHost & Named;
   requests: Readonly<{ policies: readonly string[]; source?: HttpErrorSource }>;
   /** The Service or Ingress that users were sent to is gone, or has no address. */
@@ -178,4 +182,5 @@ export interface ProblemLists {
   readonly reportedProblems: readonly Problem[];
 }
 
+export type { ComponentDiagnosis } from "../../cluster/diagnosis/component-values";
 export type { ContainerValues } from "../../cluster/diagnosis/container-values";

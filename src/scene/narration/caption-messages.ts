@@ -283,7 +283,8 @@ export interface CaptionMessages
     OfContainer &
     Ended &
     ContainerStop & { readonly pod: string; readonly reason: string };
-  "processes-died": OfHost & Ended & { readonly processes: readonly string[] };
+  /** `isReplaced`: the kubelet has ended a static pod, because its manifest has changed. */
+  "processes-died": OfHost & Ended & { readonly processes: readonly string[]; readonly isReplaced?: true };
   /** `isAgain`: a caption has reported that the process was stopped. */
   "processes-run": OfHost & { readonly processes: readonly string[]; readonly isAgain?: true };
   "link-cut": { readonly from: string; readonly to: string };

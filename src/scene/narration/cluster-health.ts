@@ -1,6 +1,7 @@
 import { PORTS } from "../../shared/kubernetes/ports";
 import type { Cluster } from "../../cluster/cluster";
 import { memberOf } from "../../cluster/components/member-of";
+import { wrongEtcdFlags } from "../../kubernetes/apiserver/storage/startup-deadline";
 import type { Host } from "../../machine/kernel/host";
 import { isBlockedByFirewall, type Network } from "../../machine/kernel/network";
 import { makeSentence, type Sentence } from "../captions/sentence";
@@ -50,7 +51,12 @@ export function clusterHealthOf({ kernel: { network, faults }, config }: Cluster
   const distrusted = new Set(
     faults.active.flatMap(({ fault, target }) => (fault === "certificate-expired" ? target : [])),
   );
-  const apiUp = up.some((host) => isProcessRunning(host, "kube-apiserver") && !distrusted.has(host.name));
+  const apiUp = up.some(({ name, processes }) => {
+    const process = processes.get("kube-apiserver");
+    return (
+      process?.alive === true && !process.frozen && !distrusted.has(name) && !wrongEtcdFlags.has(process)
+    );
+  });
   const masters = machines.filter(({ kind }) => kind === "master").map(({ name }) => name);
   const mastersUp = masters.filter((name) => up.some((host) => host.name === name));
   const isHalted = ({ name, powered }: Host): boolean =>

@@ -96,8 +96,10 @@ export function closingBeat(
   const remaining = remainingProblem(seen);
   if (remaining === undefined) return undefined;
   const { problem, usersFail = problem.key === "requests" } = remaining;
-  // No other beat says why two objects do not fit.
-  const isNews = problem.link !== undefined && !HAS_OWN_BEATS.has(problem.key);
+  // No other beat says why two objects do not fit, or why a component fails.
+  const isNews =
+    (problem.link !== undefined && !HAS_OWN_BEATS.has(problem.key)) ||
+    failureOf(problem.follows ?? problem) !== undefined;
   const isReported = usersFail
     ? last?.key === "users-shut-out"
     : last &&
@@ -114,7 +116,17 @@ export function closingBeat(
 const isBlockage = (problem: Problem): problem is Problem<(typeof BLOCKAGES)[number]> =>
   problem.severity !== "progress" && BLOCKAGES.some((key) => key === problem.key);
 
-/** A beat for each drain, deletion or binding that has just become blocked. */
+/** Identifies a component's diagnosed failure. A retry's new error is no news. */
+const failureOf = ({ diagnosis, subject }: Problem): string | undefined =>
+  diagnosis?.key === "component" ? `${subject.id} ${diagnosis.values.cause}` : undefined;
+
+/** Names the cause of a component's failure as soon as it is known, since its restarts keep a story from ending. */
+const componentBeats = (problems: readonly Problem[], before: readonly Problem[]): Sentence[] =>
+  problems
+    .filter((problem) => failureOf(problem) && !before.some((old) => failureOf(old) === failureOf(problem)))
+    .map((problem) => makeSentence("problem-remains", { problem }, 2, [problem.subject.id]));
+
+/** A beat for each drain, deletion or binding that has just become blocked, and each failed component. */
 export const blockageBeats = (problems: readonly Problem[], before: readonly Problem[]): Sentence[] =>
   problems
     .filter(isBlockage)
@@ -122,4 +134,5 @@ export const blockageBeats = (problems: readonly Problem[], before: readonly Pro
       before.some((old) => isBlockage(old) && old.key === key && old.subject.id === subject.id)
         ? []
         : makeSentence(key, values, 2, [subject.id]),
-    );
+    )
+    .concat(componentBeats(problems, before));

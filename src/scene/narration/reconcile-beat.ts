@@ -12,6 +12,7 @@ import {
   type VisibleState,
 } from "./beat-conditions";
 import type { CaptionView } from "../model/captions";
+import type { Problem } from "../model/problems";
 import type { PodView } from "../model/pods";
 import { remainingProblem, worstFault } from "./remaining-problem";
 
@@ -63,6 +64,18 @@ export function reconcileBeat(beat: CaptionView, seen: VisibleState): CaptionVie
   return beatHolds(counted, seen) ? counted : undefined;
 }
 
+/** A beat about a component's failure stays with that component. */
+function currentFailure(
+  { subject, diagnosis }: Problem,
+  seen: VisibleState,
+): { problem: Problem } | undefined {
+  if (diagnosis?.key !== "component") return undefined;
+  const problem = seen.problems.find(
+    (one) => one.subject.id === subject.id && one.diagnosis?.key === "component",
+  );
+  return problem && { problem };
+}
+
 function recount(beat: Beat, seen: VisibleState): Beat {
   switch (beat.key) {
     case "power-lost": {
@@ -78,7 +91,7 @@ function recount(beat: Beat, seen: VisibleState): Beat {
       return { ...beat, values: { ...values, ...(remaining && { remaining }) } } as Beat;
     }
     case "problem-remains": {
-      const values = remainingProblem(seen);
+      const values = currentFailure(beat.values.problem, seen) ?? remainingProblem(seen);
       return values ? { ...beat, values, about: [values.problem.subject.id] } : beat;
     }
     case "drain-blocked": {

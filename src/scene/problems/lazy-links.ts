@@ -6,5 +6,6 @@ import type { ProblemCollector, ProblemInput } from "./input";
 export const lazyLinks = new Lazy<{
   readonly addDrainProblems: (input: ProblemInput, found: ProblemCollector) => void;
   readonly addLinkProblems: (input: ProblemInput, found: ProblemCollector) => void;
+  readonly addComponentProblems: (input: ProblemInput, found: ProblemCollector) => void;
   readonly explainProblems: typeof explainProblems;
 }>("the broken links");

@@ -37,6 +37,8 @@ const KEY_RANK: Readonly<Record<ProblemKey, number>> = {
   "link-cut": 3,
   "component-frozen": 4,
   "component-down": 4,
+  "component-unconnected": 4,
+  "manifest-ignored": 4,
   "no-leader": 5,
   "node-not-ready": 5,
   "several-leaders": 5,
@@ -104,6 +106,7 @@ export function problemsOf(input: ProblemInput): ProblemLists {
   const lazy = lazyLinks.ifLoaded;
   lazy?.addDrainProblems(input, found);
   lazy?.addLinkProblems(input, found);
+  lazy?.addComponentProblems(input, found);
   const toList = (problems: readonly Problem[]): readonly Problem[] => {
     const all = isBuildConverging(input) ? problems.map(asProgress) : problems;
     return lazy?.explainProblems(input, all, worstFirst) ?? worstFirst(all);

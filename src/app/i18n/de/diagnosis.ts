@@ -1,6 +1,7 @@
 /** German messages for the causes that `cluster/diagnosis` finds. */
 import { baseName } from "../../../shared/text/path";
 import { coresText, quantityText } from "../units";
+import { componentDiagnosis } from "./component-diagnosis";
 import { containerDiagnoses, containerReasons } from "./container-diagnosis";
 import { denialReason } from "./policy-denial";
 import { stage } from "./stage";
@@ -42,6 +43,7 @@ export const sharedReasons: Pick<DiagnosisMessages, keyof DiagnosisMessages & Re
 
 export const diagnoses: DiagnosisMessages = {
   ...containerDiagnoses,
+  component: componentDiagnosis,
   "no-node-label": ({ labels }, similar) =>
     `Kein geeigneter Node hat das Label ${labels.join(" oder ")}${similar ? `, aber einer hat ${similar.name}` : ""}.`,
   "node-cordoned": ({ node }) => `Der Node ${node} ist per Cordon gesperrt.`,

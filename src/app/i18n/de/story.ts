@@ -189,13 +189,15 @@ const captionMessages: StoryMessages["captions"] = {
         ? [sentence, STOPS[stop]]
         : blamed(sentence, isFault);
   },
-  "processes-died": ({ processes, host, code, isFault }) =>
-    code === 0
-      ? `${listed(processes, "Prozesse")} auf ${host} ${by(processes, "wurde", "wurden")} angehalten.`
-      : blamed(
-          `${listed(processes, "Prozesse")} auf ${host} ${by(processes, "ist", "sind")} abgestürzt, Exit-Code ${code}.`,
-          isFault,
-        ),
+  "processes-died": ({ processes, host, code, isFault, isReplaced }) =>
+    isReplaced
+      ? `Das Kubelet auf ${host} beendet ${listed(processes, "Prozesse")}, weil sich das Manifest geändert hat.`
+      : code === 0
+        ? `${listed(processes, "Prozesse")} auf ${host} ${by(processes, "wurde", "wurden")} angehalten.`
+        : blamed(
+            `${listed(processes, "Prozesse")} auf ${host} ${by(processes, "ist", "sind")} abgestürzt, Exit-Code ${code}.`,
+            isFault,
+          ),
   "processes-run": ({ processes, host, isAgain }) =>
     `${listed(processes, "Prozesse")} ${by(processes, "läuft", "laufen")} ${isAgain ? "wieder " : ""}auf ${host}.`,
   "link-cut": ({ from, to }) => `${from} kann ${to} nicht mehr erreichen.`,

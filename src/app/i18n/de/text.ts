@@ -156,6 +156,7 @@ export const text: Translations["text"] = {
 
   editor: {
     label: (name) => `Editor: ${name}`,
+    open: (name) => `${name} bearbeiten`,
   },
 
   help: {

@@ -2,6 +2,7 @@
 import type { DiagnosisValues, Problem } from "../../../scene/model/problems";
 import { baseName } from "../../../shared/text/path";
 import { coresText, quantityText } from "../units";
+import { componentDiagnosis } from "./component-diagnosis";
 import { containerDiagnoses, containerReasons } from "./container-diagnosis";
 import { denialReason } from "./policy-denial";
 import { stage } from "./stage";
@@ -47,6 +48,7 @@ export const sharedReasons: Pick<DiagnosisMessages, keyof DiagnosisMessages & Re
 
 export const diagnoses: DiagnosisMessages = {
   ...containerDiagnoses,
+  component: componentDiagnosis,
   "no-node-label": ({ labels }, similar) =>
     `No suitable node has the label ${labels.join(" or ")}${similar ? `, but one has ${similar.name}` : ""}.`,
   "node-cordoned": ({ node }) => `The node ${node} is cordoned.`,

@@ -118,6 +118,8 @@ export const problems: ProblemMessages = {
   },
   "component-down": ({ name, host }) => `${name} is down on ${host}`,
   "component-frozen": ({ name, host }) => `${name} is frozen on ${host}`,
+  "component-unconnected": ({ name, host }) => `${name} on ${host} cannot connect`,
+  "manifest-ignored": ({ name, host }) => `${name}.yaml on ${host} has no effect`,
   "component-starting": ({ name, host }) => `${name} is starting on ${host}`,
   requests: ({ policies, source }) =>
     policies.length === 0

@@ -204,10 +204,12 @@ const captionMessages: StoryMessages["captions"] = {
         ? [sentence, STOPS[stop]]
         : blamed(sentence, isFault);
   },
-  "processes-died": ({ processes, host, code, isFault }) =>
-    code === 0
-      ? `${listed(processes, "processes")} on ${host} ${it(processes, "was", "were")} stopped.`
-      : blamed(`${listed(processes, "processes")} on ${host} exited with code ${code}.`, isFault),
+  "processes-died": ({ processes, host, code, isFault, isReplaced }) =>
+    isReplaced
+      ? `The kubelet on ${host} ends ${listed(processes, "processes")}, because the manifest changed.`
+      : code === 0
+        ? `${listed(processes, "processes")} on ${host} ${it(processes, "was", "were")} stopped.`
+        : blamed(`${listed(processes, "processes")} on ${host} exited with code ${code}.`, isFault),
   "processes-run": ({ processes, host, isAgain }) =>
     `${listed(processes, "processes")} ${are(processes)} running ${isAgain ? "again " : ""}on ${host}.`,
   "link-cut": ({ from, to }) => `${from} can no longer reach ${to}.`,

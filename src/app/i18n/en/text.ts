@@ -156,6 +156,7 @@ export const text = {
 
   editor: {
     label: (name: string) => `Editor: ${name}`,
+    open: (name: string) => `Edit ${name}`,
   },
 
   help: {

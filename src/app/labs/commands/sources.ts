@@ -84,6 +84,7 @@ export const DIAGNOSIS_SOURCES: Readonly<Record<DiagnosisKey, Source>> = {
   "other-subject": "object",
   "missing-role": "object",
   "no-binding": "roles",
+  component: "control-plane",
 };
 
 /** For a problem without a diagnosis. */
@@ -123,6 +124,8 @@ export const PROBLEM_SOURCES: Readonly<Record<ProblemKey, Source>> = {
   "etcd-learner": "control-plane",
   "component-down": "control-plane",
   "component-frozen": "control-plane",
+  "component-unconnected": "control-plane",
+  "manifest-ignored": "control-plane",
   "component-starting": "control-plane",
   fault: "nodes",
   "node-not-ready": "nodes",

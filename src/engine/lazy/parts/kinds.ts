@@ -76,6 +76,7 @@ import { syncToken } from "../../../kubernetes/controllers/namespaces/token-sync
 import { blockFor, outcomeOf, withBefore } from "../../../kubernetes/node/dns/plugins";
 import { pullSecrets } from "../../../kubernetes/node/kubelet/containers/pull-secrets";
 import { NamespaceDeletion } from "../../../kubernetes/controllers/namespaces/namespace-deletion";
+import { addComponentProblems } from "../../../scene/problems/components";
 import { explainProblems } from "../../../scene/problems/consequences";
 
 definitionWork.provide({ cleanUp, settleNames });
@@ -128,6 +129,6 @@ lazyMechanismNarration.provide((cluster) => new MechanismCaptions(cluster));
 authorizationObserver.provide(recordAuthorization);
 volumeObserver.provide(volumeRecorder);
 lazyIngress.provide({ views: ingressViews, why: whyIngressOrGateway });
-lazyLinks.provide({ addDrainProblems, addLinkProblems, explainProblems });
+lazyLinks.provide({ addDrainProblems, addLinkProblems, addComponentProblems, explainProblems });
 podFeatures.provide({ pullSecrets, runHook, fileValue, storageProblem });
 lazyDisks.provide(Disks);

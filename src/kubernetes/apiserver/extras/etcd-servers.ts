@@ -6,7 +6,7 @@ import type { TransportError } from "../../../machine/kernel/exchange";
 import type { Process } from "../../../machine/kernel/process";
 import type { Task } from "../../../machine/kernel/task";
 import { SECOND, type Micros } from "../../../machine/kernel/time";
-import { ETCD_DIAL_TIMEOUT, exitWithoutEtcd } from "../storage/startup-deadline";
+import { ETCD_DIAL_TIMEOUT, exitWithoutEtcd, wrongEtcdFlags } from "../storage/startup-deadline";
 import type { Extras, OwnFiles } from "./extras";
 
 /** The delay between two attempts. */
@@ -29,15 +29,26 @@ export function readEtcd(flags: ReadonlyMap<string, string>, files: OwnFiles): E
   const isTrusted = trusted === undefined || files.read(trusted) === files.read(AUTHORITY);
   const servers = flags.get("etcd-servers");
   if (servers === undefined && isTrusted) return undefined;
+  const endpoints = (servers ?? "127.0.0.1:2379").split(",").map((server) => {
+    const address = server.replace(/^https?:\/\//, "").replace(/\/$/, "");
+    const [, ip = "", port = ""] = /^(.*):(\d+)$/.exec(address.replace(/^localhost:/, "127.0.0.1:")) ?? [];
+    return { address, ip, port: Number(port) };
+  });
   return function* find(process) {
+    const masters = [...process.kernel.network.hosts.values()].filter(({ kind }) => kind === "master");
+    const namesMember = endpoints.some(
+      ({ ip, port }) =>
+        port === PORTS.etcd.port && (ip.startsWith("127.") || masters.some((master) => master.ip === ip)),
+    );
+    if (!namesMember || !isTrusted) wrongEtcdFlags.set(process, namesMember ? "etcd-cafile" : "etcd-servers");
     const end = process.now + ETCD_DIAL_TIMEOUT;
     while (process.now < end) {
-      for (const server of (servers ?? "127.0.0.1:2379").split(",")) {
-        const address = server.replace(/^https?:\/\//, "").replace(/\/$/, "");
-        const [, ip = "", port = ""] =
-          /^(.*):(\d+)$/.exec(address.replace(/^localhost:/, "127.0.0.1:")) ?? [];
-        const found = yield* connectionError(process, address, ip, Number(port));
-        if (found === undefined && isTrusted) return ip;
+      for (const { address, ip, port } of endpoints) {
+        const found = yield* connectionError(process, address, ip, port);
+        if (found === undefined && isTrusted) {
+          wrongEtcdFlags.delete(process);
+          return ip;
+        }
         const why = found ?? UNTRUSTED;
         const to = `{Addr: "${address}", ServerName: "${address}", }`;
         const failed = `grpc: addrConn.createTransport failed to connect to ${to}`;

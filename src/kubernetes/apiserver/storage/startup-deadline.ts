@@ -5,6 +5,9 @@ import { SECOND, type Micros } from "../../../machine/kernel/time";
 /** An API server exits if etcd has not responded this long after its start. */
 export const ETCD_DIAL_TIMEOUT: Micros = 20 * SECOND;
 
+/** For the scene: the API servers that can never reach etcd, each with the flag that prevents it. */
+export const wrongEtcdFlags = new WeakMap<Process, string>();
+
 export function exitWithoutEtcd(process: Process): never {
   const reason = "error creating storage factory: context deadline exceeded";
   klog(process, "F", "instance.go:226", `Error creating leases: ${reason}`);

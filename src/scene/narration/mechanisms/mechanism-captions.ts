@@ -6,6 +6,7 @@ import { isInSystemNamespace } from "../../../shared/kubernetes/system-namespace
 import type { Sentence } from "../../captions/sentence";
 import type { CaptionView } from "../../model/captions";
 import type { Wait } from "../../model/timers";
+import { wasReplaced } from "../../problems/component-causes";
 import { MAX_FACT_AGE } from "../caption-causes";
 import { withOrigin } from "../captions";
 import { AutoscalerCaptions } from "./autoscaler-captions";
@@ -53,6 +54,11 @@ export class MechanismCaptions {
   /** Call for every fact, in order. A caption that the fact already has is kept. */
   revise(fact: Fact, own: CaptionView | undefined, isRecent: boolean): CaptionView | undefined {
     const caption = this.#autoscalers.revise(fact, own, isRecent);
+    if (isRecent && caption?.key === "processes-died" && caption.values.code === 0) {
+      const host = this.#cluster.kernel.network.hosts.get(fact.host);
+      if (wasReplaced(host, fact.process, fact.at))
+        return { ...caption, values: { ...caption.values, isReplaced: true } };
+    }
     if (fact.kind !== "object" || fact.at < this.#cluster.openedAt) return caption;
     const sentence =
       this.#config.written(fact) ?? (isRecent ? labelCaption(this.#cluster.recorded, fact.data) : undefined);

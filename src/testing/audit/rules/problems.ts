@@ -123,6 +123,8 @@ const UNCHECKED = {
   "master-joining": UNPLAYED,
   "master-leaving": UNPLAYED,
   "component-frozen": UNPLAYED,
+  "component-unconnected": UNPLAYED,
+  "manifest-ignored": UNPLAYED,
   "site-pods": UNPLAYED,
   "volume-lost": UNPLAYED,
   undisclosed: "only the page shows it, in place of a broken link",

@@ -69,6 +69,8 @@ export const PROBLEM_SAMPLES: { readonly [Key in ProblemKey]: readonly ProblemVa
   "link-cut": [1, 4].map((others) => ({ host, other: "master-2", others })),
   "component-down": [COMPONENT],
   "component-frozen": [COMPONENT],
+  "component-unconnected": [COMPONENT],
+  "manifest-ignored": [COMPONENT],
   "component-starting": [COMPONENT],
   requests: [
     { policies: [] },

@@ -18,7 +18,7 @@ export function useConcealsLinks(): boolean {
 
 /** True if the problem's own message gives the cause away. */
 const isCause = ({ key, link }: Problem): boolean =>
-  link !== undefined || key === "failing-call" || key === "forbidden";
+  link !== undefined || key === "failing-call" || key === "forbidden" || key === "manifest-ignored";
 
 function withoutLink(problem: Problem): Problem {
   const { severity, subject } = problem;

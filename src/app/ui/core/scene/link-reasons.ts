@@ -109,6 +109,27 @@ const linesOf = (problem: Problem): Reason[] => [
   { key: "link-detail", values: { problem } },
 ];
 
+/** These would call a failing component fine, or stopped on purpose. */
+const UNTRUE_OF_FAILURE: ReadonlySet<ReasonKey> = new Set(["not-started", "stands-by", "runs", "leads"]);
+
+/** The problem is the headline, and its diagnosis follows. A machine's Why has those of its components. */
+function withComponents(why: Why, entity: Entity, problems: readonly Problem[]): Why {
+  const own = problems.filter(
+    ({ diagnosis, subject }) =>
+      diagnosis?.key === "component" && [subject.id, diagnosis.values.host].includes(entity.id),
+  );
+  if (own.length === 0) return why;
+  const isKept = ({ key }: Reason): boolean => !UNTRUE_OF_FAILURE.has(key);
+  const really = why.really.filter(
+    (one) => isKept(one) && (entity.kind === "host" || one.key !== "process-down"),
+  );
+  const lines = own.flatMap((problem): Reason[] => [
+    { key: "broken-link", values: { problem } },
+    { key: "diagnosis", values: { problem } },
+  ]);
+  return { ...why, really: [...lines, ...really], reasons: why.reasons.filter(isKept) };
+}
+
 /** @param conceals true while an incident or a question is open */
 export function withLinks(
   why: Why,
@@ -129,16 +150,19 @@ export function withLinks(
   }
   const replaced = new Set(links.flatMap(({ key }) => REPLACED[key] ?? []));
   const reasons = problems
-    .filter((problem) => !problem.link && isAbout(entity, problem, scene))
+    .filter(
+      (problem) => !problem.link && problem.diagnosis?.key !== "component" && isAbout(entity, problem, scene),
+    )
     .slice(0, MAX_LINKS)
     .reduce(
       withDiagnosis,
       why.reasons.filter(({ key }) => !replaced.has(key)),
     );
   const { follows } = problems.find((problem) => problem.follows && isAbout(entity, problem, scene)) ?? {};
-  return {
+  const linked = {
     ...why,
     reasons: [...links.flatMap(linesOf), ...reasons],
     ...(follows && follows.subject.id !== entity.id && { follows }),
   };
+  return withComponents(linked, entity, problems);
 }

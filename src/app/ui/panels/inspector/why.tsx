@@ -2,7 +2,8 @@
 import { clsx } from "clsx";
 import { useEffect, useMemo, useState } from "react";
 import type { ReactNode } from "react";
-import { Button } from "../../core/components/button";
+import { editFileLabel, editMachineFile } from "../../core/actions/edit-machine-file";
+import { Button, ignoreDoubleClick } from "../../core/components/button";
 import { GroupLabel } from "../../core/components/field";
 import { afterFirst } from "../../../../shared/text/path";
 import { clockText, spanText } from "../../../i18n/text";
@@ -178,6 +179,7 @@ export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
           <GlossaryText>{line}</GlossaryText>
         </p>
       ))}
+      {truth && <FileButtons reasons={why.really} />}
       {why.follows && <Cause problem={why.follows} />}
       <Policies ids={why.policies ?? []} />
       {unplaced && <Verdicts verdicts={why.verdicts} />}
@@ -203,6 +205,26 @@ function Cause({ problem }: { readonly problem: Problem }): ReactNode {
       </Button>
     </p>
   );
+}
+
+/** Opens the files that the diagnoses of components name. */
+function FileButtons({ reasons }: { readonly reasons: Why["really"] }): ReactNode {
+  return reasons.map(({ key, values }) => {
+    const diagnosis = key === "diagnosis" ? values.problem.diagnosis : undefined;
+    if (diagnosis?.key !== "component") return null;
+    const { host, file, cause, name } = diagnosis.values;
+    return (
+      file && (
+        <Button
+          key={`${name} ${cause}`}
+          className="my-1 mr-1.5"
+          onClick={ignoreDoubleClick(() => editMachineFile(host, file))}
+        >
+          {editFileLabel(file.path)}
+        </Button>
+      )
+    );
+  });
 }
 
 /** Links to the relevant NetworkPolicies. */

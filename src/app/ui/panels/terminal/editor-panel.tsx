@@ -50,6 +50,12 @@ function DraftOffer({
   );
 }
 
+/** As in `vi +12 FILE`. */
+function firstLineOf({ command, input }: Editing): (() => number) | undefined {
+  const line = /\b(?:vim?|nano) \+(\d+) /.exec(input || command)?.[1];
+  return line === undefined ? undefined : () => Number(line);
+}
+
 interface EditorPanelProps {
   readonly editing: Editing;
   readonly shown: boolean;
@@ -105,6 +111,7 @@ function OpenEditor({
           name={editing.name}
           purpose={open.session.editsObjects ? "update" : "file"}
           text={open.content}
+          firstLine={firstLineOf(editing)}
           label={label}
           keys={{ "Mod-s": () => open.session.save(), Escape: () => closeEditor(null) }}
           onChange={(content) => {

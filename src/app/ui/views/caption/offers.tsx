@@ -1,5 +1,6 @@
 /** Buttons beside the caption that suggest the next action. */
 import type { ReactNode } from "react";
+import type { ComponentDiagnosis } from "../../../../scene/model/problems";
 import type { FieldToCheck } from "../../../../shared/contracts/request-trace";
 import { attempt } from "../../core/actions/requests";
 import { Button, ignoreDoubleClick } from "../../core/components/button";
@@ -73,6 +74,16 @@ function fieldOfCaption(state: ClusterState): FieldToCheck | undefined {
   return check?.kind === "Machine" || check?.kind === "Node" ? undefined : check;
 }
 
+const FileOffer = lazyExtra(async () => (await import("./file-offer")).FileOffer);
+
+/** The diagnosis of the component that the caption names, if it has a file to edit. */
+function componentOfCaption(state: ClusterState): ComponentDiagnosis | undefined {
+  const beat = sceneOf(state)?.beat;
+  if (beat?.key !== "problem-remains" || state.looking || state.clock.led) return undefined;
+  const { diagnosis } = beat.values.problem.follows ?? beat.values.problem;
+  return diagnosis?.key === "component" && diagnosis.values.file ? diagnosis.values : undefined;
+}
+
 function canRepair(state: ClusterState): boolean {
   const scene = sceneOf(state);
   if (!scene || state.looking || state.clock.led) return false;
@@ -104,10 +115,13 @@ export function Offers(): ReactNode {
   const showsRepair = useCluster(canRepair) && !isInLesson;
   const field = useCluster(fieldOfCaption);
   // Files lists the line itself.
-  const check = !useConcealsLinks() && !isInLesson && !editsFiles && field;
+  const showsCause = !useConcealsLinks() && !isInLesson && !editsFiles;
+  const check = showsCause && field;
+  const diagnosed = useCluster(componentOfCaption);
+  const component = showsCause && diagnosed;
   const canOfferCourse = useCanOfferCourse();
   const showsCourse = useCluster(isAfterFirstActions) && canOfferCourse && !isInLesson && !followsClass();
-  const count = offers.length + Number(showsRepair) + (check ? 1 : 0);
+  const count = offers.length + Number(showsRepair) + (check || component ? 1 : 0);
   if ((count === 0 && !showsCourse) || isCaptionOnly) return null;
   return (
     <div
@@ -119,6 +133,7 @@ export function Offers(): ReactNode {
     >
       {showsRepair && <RepairOffer />}
       {check && <LinkOffer check={check} />}
+      {component && <FileOffer diagnosis={component} />}
       {offers.map(({ label, act }) => (
         <Button key={label} tone="filled" onClick={ignoreDoubleClick(() => attempt(label, act()))}>
           {label}

@@ -24,6 +24,12 @@ export const manifestAt = new Lazy<(process: Process, url: string) => Task<Resul
   "what fetches a static pod",
 );
 
+/** For the diagnosis: a kubelet's manifests by path, each as a pod or an error. */
+export const staticPodsOf = new WeakMap<
+  Process,
+  { readonly directory: string; readonly parsed: ReadonlyMap<string, { readonly pod: Pod | string }> }
+>();
+
 const NO_API = "static pods may not reference ";
 const TOLERATION: Toleration = { operator: "Exists", effect: "NoExecute" };
 
@@ -58,6 +64,7 @@ export class StaticPods {
   *run(): Task {
     const { host, kernel } = this.#process;
     const changed = host.disk.watch(this.#directory);
+    staticPodsOf.set(this.#process, { directory: this.#directory, parsed: this.#parsed });
     for (;;) {
       this.#check();
       if ((yield* within(changed.wait(), FILE_CHECK_PERIOD)) === TIMED_OUT) kernel.setQuiet(true);
