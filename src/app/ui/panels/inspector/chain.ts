@@ -99,6 +99,12 @@ function latestCaptionAbout(story: readonly CaptionView[], ids: readonly string[
   return undefined;
 }
 
+/** The process or the machine that a reason is about, the more specific first. */
+function subjectsOf(reason: Why["really"][number] | undefined): readonly string[] {
+  if (!reason || !("host" in reason.values)) return [];
+  return reason.key === "fault" ? [reason.values.target, reason.values.host] : [reason.values.host];
+}
+
 const isKubeletPodCaption = ({ key, path = [] }: CaptionView): boolean =>
   key.startsWith("pods-") && path[0]?.endsWith("/kubelet") === true;
 
@@ -143,8 +149,7 @@ export function causalChainOf(
   const lost = reasons[0]?.key === "no-quorum" && story.findLast(({ key }) => key === "quorum-lost");
   const chain: CaptionView[] = [];
   const [known] = truth ? really : [];
-  let caption =
-    lost || latestCaptionAbout(story, known && "host" in known.values ? [known.values.host, ...from] : from);
+  let caption = lost || latestCaptionAbout(story, [...subjectsOf(known), ...from]);
   while (caption !== undefined && !chain.includes(caption)) {
     const [after] = chain;
     if (after === undefined || !isSibling(caption, after)) chain.unshift(caption);
