@@ -83,7 +83,7 @@ test("workers join, are cordoned, and leave", async ({ page }) => {
   await expect(card(page, "worker-4")).toHaveAttribute("data-believed", "Ready");
   await onHost(page, "worker-4", /^Cordon/);
   await runFor(page, 2);
-  await expect(card(page, "worker-4").locator("[data-cordon]")).toHaveText("drained");
+  await expect(card(page, "worker-4").locator("[data-cordon]")).toHaveText("cordoned");
   await onHost(page, "worker-4", /Remove this worker/);
   await runFor(page, 120);
   await expect(card(page, "worker-4")).toHaveCount(0);

@@ -49,6 +49,8 @@ describe("caption text", () => {
       manifest: { file: "app.yaml", fault: { type: "syntax" } },
       downHosts: many,
       holders: many,
+      machines: many,
+      components: many.map((name) => ({ host: name, name })),
     };
     const listing = Object.keys(language.captions).filter((key) =>
       // One set of values serves all keys.

@@ -15,7 +15,7 @@ function mergeCaptions(one: CaptionView, other: CaptionView): CaptionView | unde
   if (one.key !== other.key || "byController" in one.values !== "byController" in other.values)
     return undefined;
   // A sentence names one machine with its components.
-  if ("hosts" in one.values && "hosts" in other.values && one.values.hosts[0] !== other.values.hosts[0])
+  if (one.key === "leases-taken" && other.key === one.key && one.values.hosts[0] !== other.values.hosts[0])
     return undefined;
   // Do not count objects twice when a caption repeats them.
   const isAgain = other.about.length > 0 && other.about.every((id) => one.about.includes(id));
