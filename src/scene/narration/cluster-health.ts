@@ -108,7 +108,7 @@ function etcdOf(
 }
 
 /** True if the link is cut in either direction. */
-const isCut = (network: Network, a: Host, b: Host): boolean =>
+export const isCut = (network: Network, a: Host, b: Host): boolean =>
   network.fault(a, b)?.cut === true || network.fault(b, a)?.cut === true;
 
 const arePeersBarred = (a: Host, b: Host): boolean =>

@@ -1,10 +1,13 @@
 /** Links each problem that only follows from another to its cause, and lists it after that cause. */
+import { findCondition } from "../../kubernetes/api/objects/meta";
 import { firstPart } from "../../shared/text/path";
 import { runsWorkloads } from "../../shared/contracts/machine-roles";
 import type { PodProblemCause, Problem, ProblemKey } from "../model/problems";
 import { instancesOf } from "./control-plane";
 import { withDiagnosis } from "./diagnoses";
+import { cutOf, etcdImpairmentOf, faultOn, forwardingImpairmentOf, writeImpairmentOf } from "./impairments";
 import type { ProblemInput } from "./input";
+import { emptiesUsersService } from "./users-path";
 
 type Problems = readonly Problem[];
 
@@ -42,7 +45,29 @@ const isolationOf = ({ hosts }: ProblemInput, all: Problems, host: string): Prob
 
 /** The problem that keeps a node from being Ready. */
 const failureOf = (input: ProblemInput, all: Problems, host: string): Problem | undefined =>
-  stopOf(all, `${host}/kubelet`) ?? isolationOf(input, all, host) ?? stopOf(all, `${host}/containerd`);
+  stopOf(all, `${host}/kubelet`) ??
+  isolationOf(input, all, host) ??
+  stopOf(all, `${host}/containerd`) ??
+  (isSilent(input, host) ? apiFailureOf(input, all, host) : undefined);
+
+const isSilent = ({ cluster }: ProblemInput, host: string): boolean =>
+  findCondition(cluster.recorded.nodes.get(host)?.status.conditions, "Ready")?.status === "Unknown";
+
+/** The problem that keeps a machine's components from writing. Those of a master use its own API server. */
+function apiFailureOf(input: ProblemInput, all: Problems, host: string): Problem | undefined {
+  const cutFromBalancer = (id: string): Problem | undefined =>
+    cutOf(input, all, id, ({ kind }) => kind === "load-balancer");
+  const ofServer = (id: string): Problem | undefined =>
+    stopOf(all, `${id}/kube-apiserver`) ??
+    stopOf(all, `${id}/etcd`) ??
+    faultOn(all, id, ["certificate-expired"]) ??
+    etcdImpairmentOf(input, all, id);
+  const masters = input.cluster.machines.masters.map(({ name }) => name);
+  const own = masters.includes(host)
+    ? ofServer(host)
+    : (cutFromBalancer(host) ?? ofEach(masters.map((id) => cutFromBalancer(id) ?? ofServer(id))));
+  return own ?? lossOfWrites(all);
+}
 
 /** The first cause, if there is one for each item. */
 const ofEach = (causes: readonly (Problem | undefined)[]): Problem | undefined =>
@@ -67,7 +92,9 @@ function causeOfPods(input: ProblemInput, all: Problems, problem: Problem<"pods"
       runsWorkloads(kind, cluster.config.controlPlane),
     );
     return ofEach(
-      workers.map(({ id, node }) => (node?.word === "Ready" ? undefined : failureOf(input, all, id))),
+      workers.map(({ id, node }) =>
+        node?.word === "Ready" ? faultOn(all, id, ["disk-full"]) : failureOf(input, all, id),
+      ),
     );
   }
   const alike = [...pods.values()].filter(
@@ -80,6 +107,14 @@ function causeOfPods(input: ProblemInput, all: Problems, problem: Problem<"pods"
         pod.unresponsive === first.unresponsive),
   );
   if (cause === "undetected") return ofEach(alike.map(({ node }) => haltOf(all, node)));
+  if (cause === "failed")
+    return ofEach(
+      alike.map(({ namespace, name, node }) =>
+        cluster.recorded.pods.get(`${namespace}/${name}`)?.status.reason === "Evicted"
+          ? faultOn(all, node, ["disk-full"])
+          : undefined,
+      ),
+    );
   if (!OF_LOST_PODS.has(cause) || problem.values.blocker) return undefined;
   const awaitsWrite = cause === "terminating" || first.node === "";
   return (
@@ -95,7 +130,10 @@ function causeOfComponent(
 ): Problem | undefined {
   const process = input.hosts.get(host)?.processes.find((one) => one.name === name);
   if (process === undefined || process.stopped) return undefined;
-  return process.waitsFor ? stopOf(all, `${host}/${process.waitsFor}`) : undefined;
+  if (process.waitsFor) return stopOf(all, `${host}/${process.waitsFor}`);
+  // Only these two can restart it.
+  const agents = name === "kubelet" || name === "containerd" ? [] : ["kubelet", "containerd"];
+  return agents.map((agent) => stopOf(all, `${host}/${agent}`)).find(Boolean);
 }
 
 /** The direct cause, if the state leaves no doubt about it. */
@@ -113,6 +151,13 @@ function causeOf(input: ProblemInput, all: Problems, problem: Problem): Problem 
     case "node-not-ready":
     case "evictions-held":
       return failureOf(input, all, subject.id);
+    case "node-condition":
+      return problem.values.condition === "DiskPressure"
+        ? faultOn(all, subject.id, ["disk-full"])
+        : undefined;
+    case "slow-writes":
+    case "electing":
+      return writeImpairmentOf(input, all);
     case "component-down":
       return causeOfComponent(input, all, problem);
     case "etcd-members":
@@ -122,15 +167,22 @@ function causeOf(input: ProblemInput, all: Problems, problem: Problem): Problem 
     case "no-leader":
       return ofEach(
         instancesOf(input, problem.values.name).map(
-          ({ id, host }) => stopOf(all, id) ?? isolationOf(input, all, host),
+          ({ id, host }) =>
+            stopOf(all, id) ?? isolationOf(input, all, host) ?? apiFailureOf(input, all, host),
         ),
       );
     case "pods":
       return causeOfPods(input, all, problem);
     case "requests": {
       const { key, name = "" } = input.traffic.cause ?? {};
+      if (key === undefined && problem.values.policies.length === 0)
+        return forwardingImpairmentOf(input, all);
+      if (key === "no-endpoints") {
+        const emptying = all.filter((one) => emptiesUsersService(input, one));
+        return ofEach(emptying.map((one) => causeOf(input, all, one)));
+      }
       if (key !== "machine-down" && key !== "machine-unreachable") return undefined;
-      return haltOf(all, name) ?? isolationOf(input, all, name);
+      return haltOf(all, name) ?? isolationOf(input, all, name) ?? cutOf(input, all, name, () => true);
     }
     default:
       return AWAITS_WRITE.has(problem.key) ? lossOfWrites(all) : undefined;

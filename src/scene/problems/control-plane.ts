@@ -14,10 +14,15 @@ export const instancesOf = ({ hosts, cluster }: ProblemInput, name: string): rea
     (master) => hosts.get(master.name)?.processes.filter((process) => process.name === name) ?? [],
   );
 
-/** Selects an instance of a control plane component, preferring one that does not run. */
+/** Selects an instance of a control plane component, preferring one that does not run, then one with a fault. */
 function instanceOf(input: ProblemInput, name: string): ProblemSubject {
   const instances = instancesOf(input, name);
-  const instance = instances.find(({ alive, frozen }) => !alive || frozen) ?? instances[0];
+  const isImpaired = ({ host }: ProcessView): boolean => {
+    const { isCutOff, faults, diskSlowdown } = input.hosts.get(host) ?? {};
+    return Boolean(isCutOff ?? faults ?? diskSlowdown);
+  };
+  const instance =
+    instances.find(({ alive, frozen }) => !alive || frozen) ?? instances.find(isImpaired) ?? instances[0];
   return { kind: "process", id: instance?.id ?? "" };
 }
 

@@ -7,11 +7,12 @@ import { storedTarget } from "../../cluster/traffic/published-site";
 import { SECOND } from "../../machine/kernel/time";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import { entryService } from "../views/entry-service";
-import { trafficView } from "../views/outside-view";
+import { cloudView, trafficView } from "../views/outside-view";
 import type { Source } from "../source";
 import { isUninitialized } from "../start-stop/component-state";
 import { changedAt } from "../true-time";
 import { drainReasons } from "./drain";
+import { cutLinks, forwardingFailures, withFailures, writeFailures } from "./failures";
 import { faultReasons, minorFaults } from "./faults";
 import { missingComponents } from "./component-reasons";
 import { because, type Reason, type Why } from "./reasons";
@@ -39,18 +40,40 @@ export function whyHost(source: Source, host: string): Why {
       policies: [],
     };
     const all = [...reasons, ...users(source)];
-    return { time: source.time, really: [], reasons: all, from: [...policies, host], verdicts: [], policies };
+    const isUnexplained = policies.length === 0 && all.some(({ key }) => key === "users-fail");
+    const really = withFailures([], isUnexplained ? forwardingFailures(source) : []);
+    return { time: source.time, really, reasons: all, from: [...policies, host], verdicts: [], policies };
   }
-  const machine = kind === "master" || kind === "worker";
-  return {
-    time: source.time,
-    really: machine
-      ? [...hostProblems(source, host), ...minorFaults(source, host)]
-      : faultReasons(source, [kind === "cloud" ? "registry-outage" : "certificate-expired"]),
-    reasons: reasonsOf(source, host, kind),
-    from: [host],
-    verdicts: [],
-  };
+  const reasons = reasonsOf(source, host, kind);
+  const really = actualProblems(source, host, kind, reasons);
+  return { time: source.time, really, reasons, from: [host], verdicts: [] };
+}
+
+function actualProblems(
+  source: Source,
+  host: string,
+  kind: string | undefined,
+  reasons: readonly Reason[],
+): readonly Reason[] {
+  if (kind !== "master" && kind !== "worker") {
+    const isCloudDown =
+      kind === "cloud" && source.standing && source.cluster.config.cloud && !cloudView(source.cluster).up;
+    // Without a cloud, the registry's outage is listed on the workstation.
+    const showsRegistry = kind === "cloud" || (kind === "workstation" && !source.cluster.config.cloud);
+    return [
+      ...(isCloudDown ? [because("cloud-outage", {})] : []),
+      ...faultReasons(source, showsRegistry ? ["registry-outage"] : []),
+      ...faultReasons(source, kind === "cloud" ? [] : ["certificate-expired"]),
+      ...cutLinks(source, host),
+    ];
+  }
+  const own = hostProblems(source, host);
+  // A working kubelet is silent if its heartbeats do not get through to etcd.
+  const isUnheard = own.length === 0 && reasons.some(({ key }) => key === "silent");
+  return withFailures(
+    [...own, ...cutLinks(source, host), ...minorFaults(source, host)],
+    isUnheard ? writeFailures(source) : [],
+  );
 }
 
 function reasonsOf(source: Source, host: string, kind: string | undefined): readonly Reason[] {

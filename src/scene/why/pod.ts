@@ -27,6 +27,7 @@ import { podTimers } from "../views/pod-timers";
 import type { Source } from "../source";
 import { subjectOf } from "../source";
 import type { TimerView } from "../model/timers";
+import { unavailableNodes } from "./failures";
 import { faultReasons } from "./faults";
 import { refusedRequests } from "./permissions";
 import { fatalProbeReasons, unreadyProbeReason } from "./probes";
@@ -106,7 +107,11 @@ export const podProblemsOf = (source: Source, pod: Pod): Pick<Why, "really" | "r
 function actualProblems(source: Source, pod: Pod): readonly Reason[] {
   const { metadata, status } = pod;
   const { nodeName } = pod.spec;
-  if (nodeName === undefined || status.phase === "Succeeded") return [];
+  if (nodeName === undefined)
+    return findCondition(status.conditions, "PodScheduled")?.reason === "Unschedulable"
+      ? unavailableNodes(source)
+      : [];
+  if (status.phase === "Succeeded") return [];
   const pulls = containerProblems(pod).some(({ reason }) => isPullError(reason));
   return [
     ...hostProblems(source, nodeName),
@@ -114,6 +119,7 @@ function actualProblems(source: Source, pod: Pod): readonly Reason[] {
       target.startsWith(`${nodeName}/${metadata.name}/`),
     ),
     ...faultReasons(source, ["registry-outage"], () => pulls),
+    ...faultReasons(source, ["disk-full"], (target) => target === nodeName && status.reason === "Evicted"),
   ];
 }
 

@@ -6,7 +6,8 @@ import { obstacleTo } from "../narration/obstacles";
 import { leaderOf } from "../narration/path";
 import type { Source } from "../source";
 import { missingDependency } from "../start-stop/component-state";
-import { faultReasons, slowDisk } from "./faults";
+import { outages, processImpairments, withFailures, writeFailures } from "./failures";
+import { faultReasons } from "./faults";
 import { missingComponents, notRunningReasons } from "./component-reasons";
 import { because, type Reason, type Why } from "./reasons";
 import { hostProblems, controlPlaneProblems, membershipReasons } from "./cluster-health";
@@ -19,13 +20,10 @@ export function whyProcess(source: Source, host: string, name: string): Why {
   const problems = controlPlaneProblems(source);
   return {
     time: source.time,
-    really: [
-      ...processDownReasons(source, host, name),
-      ...(name === "etcd" ? slowDisk(source, host) : []),
-      ...(name === "kube-apiserver"
-        ? faultReasons(source, ["certificate-expired", "clock-skew"], (target) => target === host)
-        : []),
-    ],
+    really: withFailures(
+      [...processDownReasons(source, host, name), ...processImpairments(source, host, name)],
+      problems.length > 0 ? writeFailures(source) : [],
+    ),
     reasons:
       problems.length > 0
         ? problems
@@ -54,9 +52,7 @@ function dependencyReasons(source: Source, host: string, name: string): readonly
 
 export function processDownReasons(source: Source, host: string, process: string): readonly Reason[] {
   const machine = source.standing && source.cluster.kernel.network.hosts.get(host);
-  const off = hostProblems(source, host).filter(({ key, values }) =>
-    key === "fault" ? values.fault !== "process-frozen" : key === "no-power" || key === "cut-off",
-  );
+  const off = outages(source, host);
   if (off.length > 0 || machine === undefined) return off;
   if (!machine.processes.has(process) && operationOn(source.cluster, host)) return [];
   return machine.processes.get(process)?.alive === true

@@ -54,6 +54,9 @@ export interface Reasons
   // Actual state, unknown to the control plane.
   "no-power": OfHost;
   "cut-off": OfHost;
+  /** `host` still reaches some other machine. */
+  "link-cut": OfHost & { readonly machines: readonly string[] };
+  "cloud-outage": object;
   barred: OfHost;
   /** `seconds`: how far a clock is ahead. */
   fault: OfHost & { readonly fault: FaultName; readonly target: string; readonly seconds: number };

@@ -76,6 +76,9 @@ const reasons: WhyMessages["reasons"] = {
   ...accessReasons,
   "no-power": ({ host }) => `${host} hat keinen Strom.`,
   "cut-off": ({ host }) => `${host} ist von allen anderen abgeschnitten.`,
+  "link-cut": ({ host, machines }) =>
+    `Das Netzwerk zwischen ${host} und ${listed(machines, "anderen Maschinen")} ist getrennt.`,
+  "cloud-outage": () => "Die API des Cloud-Providers ist ausgefallen.",
   barred: ({ host }) => `Die Firewall von ${host} lässt die Maschine nicht zur API.`,
   fault: ({ fault, target, seconds }) =>
     fault === "clock-skew"

@@ -105,6 +105,9 @@ const reasons: WhyMessages["reasons"] = {
   ...accessReasons,
   "no-power": ({ host }) => `${host} has no power.`,
   "cut-off": ({ host }) => `${host} is cut off from all other machines.`,
+  "link-cut": ({ host, machines }) =>
+    `The network between ${host} and ${listed(machines, "other machines")} is cut.`,
+  "cloud-outage": () => "The cloud provider's API is down.",
   barred: ({ host }) => `The firewall on ${host} blocks access to the API server.`,
   fault: ({ fault, target, seconds }) =>
     fault === "clock-skew"
