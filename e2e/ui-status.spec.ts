@@ -52,3 +52,20 @@ test("on a phone, a tap on a problem opens its subject", async ({ page }) => {
   await page.locator("[data-problem=node-down]").click();
   await expect(page.locator("[data-inspector]")).toContainText("worker-2");
 });
+
+test("Why of a component that exits opens its manifest at the wrong line", async ({ page }) => {
+  await open(page);
+  const line =
+    "ssh master-2 sed -i s/--leader-elect=/--elect=/ /etc/kubernetes/manifests/kube-scheduler.yaml";
+  await page.evaluate(
+    (typed) => window.kubarium.run({ type: "shell", id: "a", session: "a", line: typed, width: 80 }),
+    line,
+  );
+  await runFor(page, 10);
+  await page.locator("[data-menu=problems]").click();
+  await page.locator("[data-problem=component-down]").click();
+  const why = page.getByRole("tabpanel", { name: "Why" });
+  await expect(why).toContainText("unknown flag: --elect");
+  await why.getByRole("button", { name: "Edit kube-scheduler.yaml" }).click();
+  await expect(page.locator(".editor .cm-activeLine")).toContainText("--elect=true");
+});

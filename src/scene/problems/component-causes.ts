@@ -17,7 +17,7 @@ import { SECOND, type Micros } from "../../machine/kernel/time";
 import { diskFiles } from "../../machine/userland/filesystem/disk-files";
 import { STOPPED_MANIFEST_DIRECTORY } from "../../shared/contracts/start-stop";
 import { deepEqual } from "../../shared/data/deep-equal";
-import { ELECTED_COMPONENTS } from "../start-stop/component-state";
+import { ELECTED_COMPONENTS, viewMember } from "../start-stop/component-state";
 
 /** A component that exits sooner has refused its settings. Losing a Lease takes longer. */
 const STARTUP_TIME = 5 * SECOND;
@@ -65,8 +65,7 @@ function wrongServer(cluster: Cluster, host: Host, shim: ContainerShim): Compone
   const isServed =
     api?.port === ADDRESSES.apiPort && (api.ip === ADDRESSES.loadBalancer || isOnMaster(cluster, api.ip));
   // The view of an elected component says whom it has seen holding the Lease.
-  const { leader = "" } = (shim.process?.view ?? {}) as { readonly leader?: string };
-  if (isServed || leader !== "") return undefined;
+  if (isServed || viewMember(host, shim.config.name, "leader")) return undefined;
   const error = lastError(shim, "Get ").replace(/^.*Get "[^"]*": /, "");
   return error === ""
     ? undefined

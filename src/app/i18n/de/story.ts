@@ -195,7 +195,8 @@ const captionMessages: StoryMessages["captions"] = {
       : code === 0
         ? `${listed(processes, "Prozesse")} auf ${host} ${by(processes, "wurde", "wurden")} angehalten.`
         : blamed(
-            `${listed(processes, "Prozesse")} auf ${host} ${by(processes, "ist", "sind")} abgestürzt, Exit-Code ${code}.`,
+            `${listed(processes, "Prozesse")} auf ${host} ${by(processes, "ist", "sind")} ` +
+              `abgestürzt, Exit-Code ${code}.`,
             isFault,
           ),
   "processes-run": ({ processes, host, isAgain }) =>
