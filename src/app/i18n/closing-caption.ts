@@ -1,4 +1,5 @@
 /** Composes the caption that closes a story from the messages of its problems. */
+import { isOfEtcdData } from "../../shared/contracts/etcd-data";
 import type { FailureCause } from "../../scene/model/health";
 import type { Problem, ProblemKey, ProblemValues } from "../../scene/model/problems";
 import type { CaptionMessages } from "../../scene/narration/caption-messages";
@@ -47,6 +48,7 @@ export function closingCaption(
   }: CaptionMessages["problem-remains"],
   words: ClosingMessages,
 ): [sentence: string, more: string] {
+  if (isOfEtcdData(problem)) return linkCaption(problem, words);
   const errors = asSentence(words.problems.requests({ policies: [] }), words);
   const link = rootCause?.link || rootCause?.failsUsers ? rootCause : problem;
   // The status of a pod or a claim that waits says what it waits for.

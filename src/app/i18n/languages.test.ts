@@ -491,6 +491,8 @@ type OtherProblems = Omit<
 >;
 
 const PROBLEM: Values<OtherProblems> = {
+  address: "127.0.0.1",
+  processes: ["master-1/kube-apiserver"],
   failure: "refused",
   targetKind: "Deployment",
   container: "app",

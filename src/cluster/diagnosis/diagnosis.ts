@@ -56,6 +56,14 @@ export interface DiagnosisValues extends ContainerValues, RejectionValues {
     }>;
   "no-binding": RefusedRequest & Readonly<{ account: string }>;
 
+  // etcd's data was lost or replaced.
+  "etcd-empty": Readonly<{ dataDir: string }>;
+  /** `ip` is the address that the member should have. */
+  "etcd-peer-url": Readonly<{ host: string; ip: string }>;
+  /** `host` is the master whose data was replaced last. */
+  "etcd-split": Readonly<{ host?: string }>;
+  "stale-cache": Named & Readonly<{ host: string }>;
+
   // A call fails.
   "policy-denies": PolicyDenial;
   "no-replicas": Named & Readonly<{ kind: string }>;

@@ -56,6 +56,11 @@ export class ApiServerView {
     return this.#server.services.nodePorts;
   }
 
+  /** The resources that it caches. */
+  get resources(): readonly ResourceDefinition[] {
+    return Array.from(this.#server.caches.all(), ({ def }) => def);
+  }
+
   /** Returns a resource's cached objects, sorted by key. */
   list<T extends ApiObject>(def: ResourceDefinition<T>): readonly T[] {
     return this.#server.caches.of(def).all() as readonly T[];

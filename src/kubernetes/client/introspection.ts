@@ -13,6 +13,7 @@ export interface InspectedInformer {
   /** The number of full lists, including the first. */
   readonly lists: number;
   get(key: string): ApiObject | undefined;
+  list(): readonly ApiObject[];
 }
 
 interface InspectedQueue {

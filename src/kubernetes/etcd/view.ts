@@ -1,18 +1,40 @@
 import type { Micros } from "../../machine/kernel/time";
 import type { EtcdMember } from "./member";
+import { DATA_DIR } from "./options";
 import type { KeyValue, MemberInfo, WatchEvent } from "./records";
 import { prefixRange } from "./records";
 
 /** A member's Raft role. A learner is a non-voting follower. */
 export type EtcdRole = "leader" | "follower" | "candidate" | "pre-candidate" | "learner";
 
+/** A start with other data than the machine's previous member had. */
+interface Replacement {
+  readonly at: Micros;
+  readonly isEmpty: boolean;
+}
+
+/** The member that last started on each machine. */
+const lastViews = new WeakMap<object, EtcdView>();
+
 /** etcd state exposed to read models (`process.view`). Simulated components must not use it. */
 export class EtcdView {
   readonly kind = "etcd";
+  /** Set if this data has replaced other data on the machine. */
+  readonly replacement: Replacement | undefined;
   readonly #member: EtcdMember;
 
   constructor(member: EtcdMember) {
     this.#member = member;
+    const { host, now: at } = member.process;
+    const last = lastViews.get(host);
+    const isEmpty = this.revision <= 1 && this.appended <= member.options.members.length;
+    this.replacement = last && (last.sharesData(this) ? last.replacement : { at, isEmpty });
+    lastViews.set(host, this);
+  }
+
+  /** The data directory on the machine. */
+  get dataDir(): string {
+    return this.#member.options.dataDir ?? DATA_DIR;
   }
 
   get id(): number {

@@ -47,6 +47,12 @@ export interface ProblemValues extends LinkValues {
   "etcd-members": Members;
   /** The running members form `count` separate clusters. */
   "etcd-split": Readonly<{ count: number }>;
+  /** etcd has started with an empty data directory, in place of the cluster's data. */
+  "etcd-empty": OnHost;
+  /** etcd lists its member under a loopback address, which a joining master cannot reach. */
+  "etcd-peer-url": OnHost & Readonly<{ address: string }>;
+  /** The caches of `processes` disagree with etcd, whose data was replaced. `name` on `host` should restart first. */
+  "stale-cache": OnHost & Named & Readonly<{ processes: readonly string[] }>;
   /** The component's leader election Lease has expired. */
   "no-leader": Named;
   /** Several instances of a component act at once, as without leader election. */
@@ -99,6 +105,8 @@ export interface ProblemValues extends LinkValues {
       remainingContainer?: string;
       /** Set for the cause `crash` if the kubelet killed a container of each pod for this probe. */
       probe?: FatalProbe;
+      /** Set for the cause `orphan` if etcd's data was replaced, and nobody deleted the pods. */
+      isUnknown?: true;
       /** Set if all the pods wait for the same thing. */
       blocker?: PodBlocker;
     }>;

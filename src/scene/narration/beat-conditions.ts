@@ -2,6 +2,7 @@
  * Conditions that must hold on the stage while a beat is shown, since a caption that contradicts the frame is worse
  * than none. Beats that only report a past event always hold.
  */
+import { isOfEtcdData } from "../../shared/contracts/etcd-data";
 import { isTrafficFailing } from "../../shared/contracts/traffic";
 import { VOLUME_BEAT_CONDITIONS } from "../captions/volume-messages";
 import type { BeatKey } from "./beats";
@@ -204,7 +205,9 @@ const BEAT_CONDITIONS: { readonly [K in BeatKey]: BeatCondition<K> } = {
   "node-registered": ({ host }, seen) => node(seen, host) !== undefined,
   "node-deleted": ({ host }, seen) => node(seen, host) === undefined,
   "node-ready": ({ host }, seen) => isReady(seen, host),
-  "node-silent": ({ host }, seen) => !isReady(seen, host),
+  "node-silent": ({ host }, seen) =>
+    !isReady(seen, host) &&
+    !seen.problems.some(({ subject, follows }) => subject.id === host && isOfEtcdData(follows)),
   "node-unready": ({ host }, seen) => !isReady(seen, host),
   "node-cordoned": ({ host }, seen) => node(seen, host)?.schedulable === false,
   "node-uncordoned": ({ host }, seen) => node(seen, host)?.schedulable === true,

@@ -1,4 +1,5 @@
 /** Beats that report a problem of the scene. They have no fact, and so do not appear in the story's list. */
+import { isOfEtcdData } from "../../shared/contracts/etcd-data";
 import type { Cluster } from "../../cluster/cluster";
 import { SECOND } from "../../machine/kernel/time";
 import { makeSentence, type Sentence } from "../captions/sentence";
@@ -116,6 +117,14 @@ export function closingBeat(
 const isBlockage = (problem: Problem): problem is Problem<(typeof BLOCKAGES)[number]> =>
   problem.severity !== "progress" && BLOCKAGES.some((key) => key === problem.key);
 
+/** No fact tells that etcd's data is wrong, so that problem has a beat when it becomes the worst one. */
+function etcdDataBeats([problem]: readonly Problem[], [before]: readonly Problem[]): Sentence[] {
+  const isNew = problem?.key !== before?.key || problem?.subject.id !== before?.subject.id;
+  return problem && isNew && isOfEtcdData(problem)
+    ? [makeSentence("problem-remains", { problem }, 2, [problem.subject.id])]
+    : [];
+}
+
 /** Identifies a component's diagnosed failure. A retry's new error is no news. */
 const failureOf = ({ diagnosis, subject }: Problem): string | undefined =>
   diagnosis?.key === "component" ? `${subject.id} ${diagnosis.values.cause}` : undefined;
@@ -135,4 +144,4 @@ export const blockageBeats = (problems: readonly Problem[], before: readonly Pro
         ? []
         : makeSentence(key, values, 2, [subject.id]),
     )
-    .concat(componentBeats(problems, before));
+    .concat(componentBeats(problems, before), etcdDataBeats(problems, before));

@@ -1,4 +1,5 @@
 /** Selects, from a scene's problems, the one that a story closes on and its cause. */
+import { isOfEtcdData } from "../../shared/contracts/etcd-data";
 import { runsWorkloads } from "../../shared/contracts/machine-roles";
 import { firstPart } from "../../shared/text/path";
 import type { HostView } from "../model/hosts";
@@ -121,6 +122,7 @@ function causeOfPods({ values }: Problem<"pods">, pod: PodView, seen: VisibleSta
 /** The worst remaining problem: one that blocks all changes, then a workload's, then failed requests, then any. */
 export function remainingProblem(seen: VisibleState): Remaining | undefined {
   const problems = lastingProblems(seen);
+  if (problems[0] && isOfEtcdData(problems[0])) return { problem: problems[0] };
   const requests = problems.find(({ key }) => key === "requests");
   const problem =
     problems.find(({ key }) => key in BLOCKING) ??

@@ -1,5 +1,6 @@
 /** Links each problem that only follows from another to its cause, and lists it after that cause. */
 import { findCondition } from "../../kubernetes/api/objects/meta";
+import { isOfEtcdData } from "../../shared/contracts/etcd-data";
 import { firstPart } from "../../shared/text/path";
 import { runsWorkloads } from "../../shared/contracts/machine-roles";
 import type { PodProblemCause, Problem, ProblemKey } from "../model/problems";
@@ -13,6 +14,17 @@ type Problems = readonly Problem[];
 
 /** The states into which a pod gets because its node has failed. */
 const OF_LOST_PODS: ReadonlySet<PodProblemCause> = new Set(["not-ready", "terminating", "pending"]);
+
+/** What the API shows while components act on other data than etcd has. */
+const OF_STALE_PODS: ReadonlySet<PodProblemCause> = new Set([...OF_LOST_PODS, "undetected", "orphan"]);
+const OF_STALE_CLUSTERS: ReadonlySet<ProblemKey> = new Set([
+  "node-not-ready",
+  "node-not-registered",
+  "evictions-held",
+  "no-leader",
+  "no-route",
+  "no-address",
+]);
 
 /** These end only with a write to the API. */
 const AWAITS_WRITE: ReadonlySet<ProblemKey> = new Set(["node-not-registered", "no-address", "site-pods"]);
@@ -189,6 +201,38 @@ function causeOf(input: ProblemInput, all: Problems, problem: Problem): Problem 
   }
 }
 
+/** True if the problem arises, without a fault of its own, because the components disagree with etcd. */
+function isSymptomOf(cause: Problem, problem: Problem, { pods, hosts }: ProblemInput): boolean {
+  if (problem.link || problem.diagnosis || problem.severity === "progress") return false;
+  const stale = cause.key === "stale-cache" ? cause.values : undefined;
+  const isWide = stale === undefined || ["kube-apiserver", "kube-controller-manager"].includes(stale.name);
+  switch (problem.key) {
+    case "pods": {
+      // The subject of a system pod is its process or its machine.
+      const node = pods.get(problem.subject.id)?.node ?? firstPart(problem.subject.id);
+      const owner =
+        node === "" ? stale?.name === "kube-scheduler" : stale?.processes.includes(`${node}/kubelet`);
+      const { cause: state } = problem.values;
+      const isNodeLost =
+        state === "unschedulable" && [...hosts.values()].some((host) => host.node?.word === "NotReady");
+      return (isWide || owner === true) && (OF_STALE_PODS.has(state) || isNodeLost);
+    }
+    case "component-down":
+      return problem.values.name === "kube-proxy" && cause.key === "etcd-empty";
+    case "several-leaders":
+    case "etcd-members":
+      return cause.key === "etcd-split";
+    case "requests":
+      return (
+        (isWide || stale.processes.some((id) => /\/(?:kubelet|kube-proxy)$/.test(id))) &&
+        problem.values.policies.length === 0 &&
+        !problem.values.source
+      );
+    default:
+      return isWide && OF_STALE_CLUSTERS.has(problem.key);
+  }
+}
+
 /** The first problem in a chain of causes. A problem in a cycle counts as its own cause. */
 function rootOf(causes: ReadonlyMap<Problem, Problem | undefined>, problem: Problem): Problem {
   const chain = new Set([problem]);
@@ -200,9 +244,11 @@ function rootOf(causes: ReadonlyMap<Problem, Problem | undefined>, problem: Prob
   return root;
 }
 
-function withoutBlame(problem: Problem): Problem {
+function asConsequence(problem: Problem, follows: Problem): Problem {
   const { link: _a, diagnosis: _b, check: _c, observedAt: _d, similar: _e, ...symptom } = problem;
-  return symptom;
+  return symptom.key === "pods" && symptom.values.cause === "orphan" && isOfEtcdData(follows)
+    ? { ...symptom, values: { ...symptom.values, isUnknown: true }, follows }
+    : { ...symptom, follows };
 }
 
 /**
@@ -214,7 +260,13 @@ export function explainProblems(
   all: Problems,
   sort: (problems: Problems) => Problems,
 ): Problems {
-  const causes = new Map(all.map((problem) => [problem, causeOf(input, all, problem)]));
+  const ofData = all.find((problem) => isOfEtcdData(problem) && problem.key !== "etcd-peer-url");
+  const causes = new Map(
+    all.map((problem) => [
+      problem,
+      causeOf(input, all, problem) ?? (ofData && isSymptomOf(ofData, problem, input) ? ofData : undefined),
+    ]),
+  );
   const families = Map.groupBy(all, (problem) => rootOf(causes, problem));
   const roots = [...families].map(([root, family]): Problem => {
     const { follows: _absent, ...own } = root;
@@ -224,6 +276,6 @@ export function explainProblems(
   return sort(roots).flatMap((root) => {
     const follows = withDiagnosis(input, root);
     const own = consequences.filter((problem) => isSame(rootOf(causes, problem), root));
-    return [follows, ...sort(own).map((problem) => ({ ...withoutBlame(problem), follows }))];
+    return [follows, ...sort(own).map((problem) => asConsequence(problem, follows))];
   });
 }

@@ -7,5 +7,6 @@ export const lazyLinks = new Lazy<{
   readonly addDrainProblems: (input: ProblemInput, found: ProblemCollector) => void;
   readonly addLinkProblems: (input: ProblemInput, found: ProblemCollector) => void;
   readonly addComponentProblems: (input: ProblemInput, found: ProblemCollector) => void;
+  readonly addEtcdDataProblems: (input: ProblemInput, found: ProblemCollector) => void;
   readonly explainProblems: typeof explainProblems;
 }>("the broken links");

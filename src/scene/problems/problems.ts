@@ -28,10 +28,13 @@ const SEVERITY_RANK: Readonly<Record<Severity, number>> = { error: 0, warning: 1
 
 /** The order within a severity: a wide impact before a narrow one, and a cause before its symptom. */
 const KEY_RANK: Readonly<Record<ProblemKey, number>> = {
+  "etcd-empty": -1,
+  "etcd-split": -1,
   "no-quorum": 0,
   "no-api": 0,
   "no-space": 0,
-  "etcd-split": 0,
+  "stale-cache": 0,
+  "etcd-peer-url": 1,
   fault: 1,
   "node-down": 2,
   "link-cut": 3,
@@ -105,6 +108,7 @@ export function problemsOf(input: ProblemInput): ProblemLists {
   addServiceProblems(input, found);
   const lazy = lazyLinks.ifLoaded;
   lazy?.addDrainProblems(input, found);
+  lazy?.addEtcdDataProblems(input, found);
   lazy?.addLinkProblems(input, found);
   lazy?.addComponentProblems(input, found);
   const toList = (problems: readonly Problem[]): readonly Problem[] => {

@@ -67,11 +67,14 @@ export function roleOf(
 ): readonly Reason[] {
   const running = standing && cluster.kernel.network.hosts.get(host)?.processes.get(process);
   if (running === undefined || running.frozen) return [];
-  const role = (running.view as { readonly role?: string } | undefined)?.role;
+  const { role, leading } = (running.view ?? {}) as { readonly role?: string; readonly leading?: boolean };
   const leader = ELECTED.has(process) ? leaderOf(cluster, process) : undefined;
   const isAlone =
     [...cluster.kernel.network.hosts.values()].filter(({ kind }) => kind === "master").length < 2;
-  if (standing && (role === "leader" || leader === `${host}/${process}`)) {
+  if (
+    standing &&
+    (role === "leader" || (leader !== undefined && leading) || leader === `${host}/${process}`)
+  ) {
     const lacksSuccessor =
       process === "etcd"
         ? !hasQuorum({ ...standing, together: standing.together - 1 })

@@ -7,6 +7,7 @@ import { denialReason } from "./policy-denial";
 import { stage } from "./stage";
 import type { DiagnosisMessages } from "../en/diagnosis";
 import type { ReasonKey } from "../../../scene/why/reasons";
+import { etcdDiagnoses } from "./etcd-data";
 import { linkAdvice } from "./link-advice";
 
 export const and = (names: readonly string[]): string =>
@@ -42,6 +43,7 @@ export const sharedReasons: Pick<DiagnosisMessages, keyof DiagnosisMessages & Re
 };
 
 export const diagnoses: DiagnosisMessages = {
+  ...etcdDiagnoses,
   ...containerDiagnoses,
   component: componentDiagnosis,
   "no-node-label": ({ labels }, similar) =>

@@ -4,6 +4,7 @@ import type { PodView } from "../../../scene/model/pods";
 import type { ActiveFault, PodProblemCause, ProblemValues } from "../../../scene/model/problems";
 import { baseName } from "../../../shared/text/path";
 import type { ProblemMessages } from "../en/problems";
+import { etcdProblems } from "./etcd-data";
 import { linkProblems } from "./links";
 
 const FAULTS: Readonly<Record<ActiveFault, (target: string) => string>> = {
@@ -74,7 +75,14 @@ export function blockerText(blocker: NonNullable<PodView["blocker"]>): string {
   return `${key ? `den fehlenden Schlüssel ${key} in ${kind}` : MISSING_OBJECTS[kind]} ${name}`;
 }
 
-function predicatesOf({ cause, probe, blocker, exitsCleanly }: ProblemValues["pods"]): readonly string[] {
+function predicatesOf({
+  cause,
+  probe,
+  blocker,
+  exitsCleanly,
+  isUnknown,
+}: ProblemValues["pods"]): readonly string[] {
+  if (isUnknown) return ["läuft, fehlt aber in etcd", "laufen, fehlen aber in etcd"];
   if (blocker) return ["wartet", "warten"].map((verb) => `${verb} auf ${blockerText(blocker)}`);
   const name = probe === "liveness" ? "Liveness-Probe" : "Startup-Probe";
   if (probe) return [`scheitert an der ${name} und startet neu`, `scheitern an der ${name} und starten neu`];
@@ -165,6 +173,7 @@ export const problems: ProblemMessages = {
         : `${name} aktualisiert seine Pods`,
   "pod-changing": ({ name, terminating }) => `Pod ${name} ${terminating ? "wird beendet" : "startet"}`,
   "site-pods": ({ name, count, want }) => `Site ${name}: ${pods(count)}, ${want} gewünscht`,
+  ...etcdProblems,
   ...linkProblems,
   undisclosed: () => "ein Problem besteht noch",
   "no-address": ({ name }) => `Service ${name} hat keine externe IP`,

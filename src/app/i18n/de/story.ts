@@ -259,8 +259,10 @@ const captionMessages: StoryMessages["captions"] = {
   "settings-unsimulated": ({ host, process, settings }) =>
     `Kubarium simuliert diese Änderung an ${process} auf ${host} nicht: ` +
     `${settings.slice(0, 3).join(", ")}${settings.length > 3 ? " …" : "."}`,
-  "etcd-restored": ({ host, revision }) =>
-    `Die Daten von etcd auf ${host} wurden aus einem Snapshot der Revision ${revision} wiederhergestellt.`,
+  "etcd-restored": ({ host, revision }) => [
+    `Ein Snapshot der Revision ${revision} wurde in einen Ordner auf ${host} geschrieben.`,
+    "etcd nutzt ihn erst, wenn es mit diesem Ordner als Datenverzeichnis startet.",
+  ],
   "quorum-lost": ({ alive, members, isPartitioned, stoppedPods }) => [
     isPartitioned
       ? `etcd hat kein Quorum mehr: Keine Mehrheit der ${members} Mitglieder ist verbunden.`

@@ -7,6 +7,7 @@ import { containerDiagnoses, containerReasons } from "./container-diagnosis";
 import { denialReason } from "./policy-denial";
 import { stage } from "./stage";
 import type { ReasonKey } from "../../../scene/why/reasons";
+import { etcdDiagnoses } from "./etcd-data";
 import { linkAdvice } from "./link-advice";
 
 export type DiagnosisMessages = {
@@ -47,6 +48,7 @@ export const sharedReasons: Pick<DiagnosisMessages, keyof DiagnosisMessages & Re
 };
 
 export const diagnoses: DiagnosisMessages = {
+  ...etcdDiagnoses,
   ...containerDiagnoses,
   component: componentDiagnosis,
   "no-node-label": ({ labels }, similar) =>

@@ -9,6 +9,7 @@ import type {
   ProblemValues,
 } from "../../../scene/model/problems";
 import { baseName } from "../../../shared/text/path";
+import { etcdProblems } from "./etcd-data";
 import { linkProblems } from "./links";
 import { plural } from "./plural";
 
@@ -76,7 +77,14 @@ export function blockerText(blocker: NonNullable<PodView["blocker"]>): string {
   return `the missing ${key ? `key ${key} of the ` : ""}${kind === "PersistentVolumeClaim" ? "claim" : kind} ${name}`;
 }
 
-function predicatesOf({ cause, probe, blocker, exitsCleanly }: ProblemValues["pods"]): readonly string[] {
+function predicatesOf({
+  cause,
+  probe,
+  blocker,
+  exitsCleanly,
+  isUnknown,
+}: ProblemValues["pods"]): readonly string[] {
+  if (isUnknown) return ["runs, but is not in etcd", "run, but are not in etcd"];
   if (blocker) return ["waits", "wait"].map((verb) => `${verb} for ${blockerText(blocker)}`);
   if (probe) return [`fails its ${probe} probe and restarts`, `fail their ${probe} probe and restart`];
   return exitsCleanly ? CLEAN_EXIT : CAUSES[cause];
@@ -165,6 +173,7 @@ export const problems: ProblemMessages = {
         : `${name} is updating its pods`,
   "pod-changing": ({ name, terminating }) => `pod ${name} is ${terminating ? "terminating" : "starting"}`,
   "site-pods": ({ name, count, want }) => `Site ${name}: ${plural(count, "pod")}, ${want} desired`,
+  ...etcdProblems,
   ...linkProblems,
   undisclosed: () => "a problem remains",
   "no-address": ({ name }) => `Service ${name} has no external IP`,

@@ -266,8 +266,10 @@ const captionMessages: StoryMessages["captions"] = {
   "settings-unsimulated": ({ host, process, settings }) =>
     `Kubarium does not simulate this change to ${process} on ${host}: ` +
     `${settings.slice(0, 3).join(", ")}${settings.length > 3 ? " …" : "."}`,
-  "etcd-restored": ({ host, revision }) =>
-    `etcd’s data on ${host} was restored from a snapshot of revision ${revision}.`,
+  "etcd-restored": ({ host, revision }) => [
+    `A snapshot of revision ${revision} was written to a folder on ${host}.`,
+    "etcd uses it only after it starts with that folder as its data directory.",
+  ],
   "quorum-lost": ({ alive, members, isPartitioned, stoppedPods }) => [
     isPartitioned
       ? `etcd has lost its quorum: no majority of ${members} members is connected.`

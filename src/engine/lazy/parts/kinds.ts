@@ -77,6 +77,7 @@ import { blockFor, outcomeOf, withBefore } from "../../../kubernetes/node/dns/pl
 import { pullSecrets } from "../../../kubernetes/node/kubelet/containers/pull-secrets";
 import { NamespaceDeletion } from "../../../kubernetes/controllers/namespaces/namespace-deletion";
 import { addComponentProblems } from "../../../scene/problems/components";
+import { addEtcdDataProblems } from "../../../scene/problems/etcd-data";
 import { explainProblems } from "../../../scene/problems/consequences";
 
 definitionWork.provide({ cleanUp, settleNames });
@@ -129,6 +130,12 @@ lazyMechanismNarration.provide((cluster) => new MechanismCaptions(cluster));
 authorizationObserver.provide(recordAuthorization);
 volumeObserver.provide(volumeRecorder);
 lazyIngress.provide({ views: ingressViews, why: whyIngressOrGateway });
-lazyLinks.provide({ addDrainProblems, addLinkProblems, addComponentProblems, explainProblems });
+lazyLinks.provide({
+  addDrainProblems,
+  addEtcdDataProblems,
+  addLinkProblems,
+  addComponentProblems,
+  explainProblems,
+});
 podFeatures.provide({ pullSecrets, runHook, fileValue, storageProblem });
 lazyDisks.provide(Disks);

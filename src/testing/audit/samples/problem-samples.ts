@@ -46,6 +46,12 @@ export const PROBLEM_SAMPLES: { readonly [Key in ProblemKey]: readonly ProblemVa
   "slow-writes": [{ micros: 2_400_000 }],
   "etcd-members": [{ up: 2, total: 3 }],
   "etcd-split": [{ count: 2 }],
+  "etcd-empty": [{ host: "master-1" }],
+  "etcd-peer-url": [{ host: "master-1", address: "127.0.0.1" }],
+  "stale-cache": [
+    { host: "master-1", name: "kube-apiserver", processes: ["master-1/kube-apiserver"] },
+    { host: "worker-1", name: "kubelet", processes: ["worker-1/kubelet", "worker-2/kubelet"] },
+  ],
   "no-leader": [{ name: "kube-scheduler" }],
   "several-leaders": [{ name: "kube-scheduler", count: 2 }],
   fault: [

@@ -1,4 +1,5 @@
 /** Keeps the causes of problems off the screen while the learner is to find them. */
+import { isOfEtcdData } from "../../../../shared/contracts/etcd-data";
 import type { CaptionView } from "../../../../scene/model/captions";
 import type { Problem } from "../../../../scene/model/problems";
 import { useBoard, type BoardState } from "../session/board";
@@ -18,7 +19,11 @@ export function useConcealsLinks(): boolean {
 
 /** True if the problem's own message gives the cause away. */
 const isCause = ({ key, link }: Problem): boolean =>
-  link !== undefined || key === "failing-call" || key === "forbidden" || key === "manifest-ignored";
+  link !== undefined ||
+  (isOfEtcdData({ key }) && key !== "etcd-split") ||
+  key === "failing-call" ||
+  key === "forbidden" ||
+  key === "manifest-ignored";
 
 function withoutLink(problem: Problem): Problem {
   const { severity, subject } = problem;

@@ -2,6 +2,7 @@
  * Adds the broken links and diagnoses of the displayed scene to the reasons of Why. The scene is recorded, so this
  * also works in the past, where the worker no longer knows which ports were open.
  */
+import { isOfEtcdData } from "../../../../shared/contracts/etcd-data";
 import type { Problem, DiagnosisValues } from "../../../../scene/model/problems";
 import type { Reason, ReasonKey, Why } from "../../../../scene/why/reasons";
 import type { Scene } from "../../../worker/protocol/protocol";
@@ -130,6 +131,12 @@ function withComponents(why: Why, entity: Entity, problems: readonly Problem[]):
   return { ...why, really: [...lines, ...really], reasons: why.reasons.filter(isKept) };
 }
 
+/** True if the entity is one of the processes that a problem of etcd's data is about. */
+const hasPart = ({ key, values, subject }: Problem, { id }: Entity): boolean =>
+  key === "stale-cache"
+    ? values.processes.includes(id)
+    : id === subject.id || (key === "etcd-split" && id.endsWith("/etcd"));
+
 /** @param conceals true while an incident or a question is open */
 export function withLinks(
   why: Why,
@@ -148,6 +155,12 @@ export function withLinks(
       key !== "obstacle" && (links.length === 0 || !REVEALING.has(key));
     return { ...why, reasons: why.reasons.filter(isShown) };
   }
+  const { follows } = problems.find((problem) => problem.follows && isAbout(entity, problem, scene)) ?? {};
+  const ofData = problems.find((problem) => isOfEtcdData(problem) && hasPart(problem, entity));
+  if (ofData) return { ...why, reasons: linesOf(ofData), from: [] };
+  // The worker's reasons take the records for true, and so would blame the entity.
+  if (follows && isOfEtcdData(follows))
+    return { ...why, really: [], reasons: linesOf(follows), from: [], follows };
   const replaced = new Set(links.flatMap(({ key }) => REPLACED[key] ?? []));
   const reasons = problems
     .filter(
@@ -158,7 +171,6 @@ export function withLinks(
       withDiagnosis,
       why.reasons.filter(({ key }) => !replaced.has(key)),
     );
-  const { follows } = problems.find((problem) => problem.follows && isAbout(entity, problem, scene)) ?? {};
   const linked = {
     ...why,
     reasons: [...links.flatMap(linesOf), ...reasons],

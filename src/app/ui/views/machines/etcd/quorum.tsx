@@ -1,5 +1,8 @@
 /** etcd's quorum: a meter on the large map, and a sentence elsewhere. */
 import { use, type ReactNode } from "react";
+import { isOfEtcdData } from "../../../../../shared/contracts/etcd-data";
+import { problemText } from "../../../../i18n/problems";
+import { useProblems } from "../../../core/scene/problems";
 import { text } from "../../../../i18n/text";
 import { sceneOf, useCluster } from "../../../core/scene/cluster-store";
 import { useHidesMasters } from "../../../core/settings/map-details";
@@ -32,6 +35,7 @@ export function Quorum(): ReactNode {
   const truth = useTruth();
   const members = use(MastersContext)?.meter;
   const copies = useCopies();
+  const ofData = useProblems()?.find(isOfEtcdData);
   const meter: Meter | undefined =
     members?.counts === "members" && copies !== undefined
       ? {
@@ -41,6 +45,13 @@ export function Quorum(): ReactNode {
           result: copies < members.need ? "pending" : "accepted",
         }
       : members;
+  // A quorum says little while the data is wrong.
+  if (ofData && remaining === undefined)
+    return (
+      <span data-quorum data-lost>
+        {problemText(ofData)}
+      </span>
+    );
   if (voters === 0 || (isHidden && !(truth && remaining !== undefined))) return null;
   if (meter)
     return (
