@@ -8,7 +8,7 @@ export const etcdProblems: EtcdProblems = {
     `etcd auf ${host} ist unter ${address} für neue Master unerreichbar`,
   "stale-cache": ({ host, name, processes: { length } }) =>
     length > 1
-      ? `${name} auf ${host} und ${length - 1} weitere${length === 2 ? "r" : ""} haben veraltete Caches`
+      ? `${length} Prozesse haben veraltete Caches, darunter ${name} auf ${host}`
       : `${name} auf ${host} hat einen veralteten Cache`,
 };
 

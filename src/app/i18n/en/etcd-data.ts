@@ -11,7 +11,7 @@ export const etcdProblems: EtcdProblems = {
   "etcd-peer-url": ({ host, address }) => `no master can join etcd on ${host} at ${address}`,
   "stale-cache": ({ host, name, processes: { length } }) =>
     length > 1
-      ? `${name} on ${host} and ${length - 1} more have stale caches`
+      ? `${length} processes have stale caches, including ${name} on ${host}`
       : `${name} on ${host} has a stale cache`,
 };
 
