@@ -4,7 +4,7 @@ import { isOfEtcdData } from "../../shared/contracts/etcd-data";
 import { firstPart } from "../../shared/text/path";
 import { runsWorkloads } from "../../shared/contracts/machine-roles";
 import type { PodProblemCause, Problem, ProblemKey } from "../model/problems";
-import { instancesOf } from "./control-plane";
+import { ELECTED_COMPONENTS, instancesOf } from "./control-plane";
 import { withDiagnosis } from "./diagnoses";
 import { cutOf, etcdImpairmentOf, faultOn, forwardingImpairmentOf, writeImpairmentOf } from "./impairments";
 import type { ProblemInput } from "./input";
@@ -15,7 +15,7 @@ type Problems = readonly Problem[];
 /** The states into which a pod gets because its node has failed. */
 const OF_LOST_PODS: ReadonlySet<PodProblemCause> = new Set(["not-ready", "terminating", "pending"]);
 
-/** What the API shows while components act on other data than etcd has. */
+/** The symptoms that appear while components act on other data than etcd has. */
 const OF_STALE_PODS: ReadonlySet<PodProblemCause> = new Set([...OF_LOST_PODS, "undetected", "orphan"]);
 const OF_STALE_CLUSTERS: ReadonlySet<ProblemKey> = new Set([
   "node-not-ready",
@@ -145,7 +145,9 @@ function causeOfComponent(
   if (process.waitsFor) return stopOf(all, `${host}/${process.waitsFor}`);
   // Only these two can restart it.
   const agents = name === "kubelet" || name === "containerd" ? [] : ["kubelet", "containerd"];
-  return agents.map((agent) => stopOf(all, `${host}/${agent}`)).find(Boolean);
+  // A leader exits when it cannot renew its Lease. An error of its own would have a diagnosis.
+  const loss = ELECTED_COMPONENTS.includes(name) ? lossOfWrites(all) : undefined;
+  return agents.map((agent) => stopOf(all, `${host}/${agent}`)).find(Boolean) ?? loss;
 }
 
 /** The direct cause, if the state leaves no doubt about it. */

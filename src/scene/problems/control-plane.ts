@@ -7,7 +7,7 @@ import { renewedAt } from "../true-time";
 import { isStarting } from "../why/components";
 import type { ProblemCollector, ProblemInput } from "./input";
 
-const ELECTED_COMPONENTS = ["kube-controller-manager", "kube-scheduler", "cloud-controller-manager"];
+export const ELECTED_COMPONENTS = ["kube-controller-manager", "kube-scheduler", "cloud-controller-manager"];
 
 export const instancesOf = ({ hosts, cluster }: ProblemInput, name: string): readonly ProcessView[] =>
   cluster.machines.masters.flatMap(

@@ -63,7 +63,7 @@ class Stage {
     }
   }
 
-  /** What the page makes of a worker's Why that blames the entity. */
+  /** The text of Why on the page, if the worker blames the entity. */
   why(kind: string, id: string): string {
     const { scene } = this;
     const blame = [{ key: "not-joined", values: { host: id } }] as const;

@@ -1,6 +1,7 @@
 /** Tests the status of clusters, from their state to the text in the header. */
 import { describe, expect, it } from "vitest";
 import "../../../engine/lazy/whole";
+import type { Problem } from "../../../scene/model/problems";
 import { SceneBuilder } from "../../../scene/scene-builder";
 import type { ClusterConfig, Command } from "../../../cluster/commands";
 import { SECOND } from "../../../machine/kernel/time";
@@ -240,6 +241,18 @@ describe("machines and components", () => {
       expect(others.filter(({ follows, check }) => follows?.key !== key || check)).toEqual([]);
       if (seconds > 5) expect(others.map((one) => one.key)).toContain("pods");
     }
+  });
+
+  it("lists the leaders that have lost their Leases under the missing API server", () => {
+    const { harness, scene } = start();
+    harness.do({ type: "stop-component", host: "master-1", component: "kube-apiserver" });
+    const exited: Problem[] = [];
+    for (let second = 0; second < 60; second++) {
+      harness.run(SECOND);
+      exited.push(...scene().problems.filter(({ subject }) => subject.id === "master-1/kube-scheduler"));
+    }
+    expect(exited).not.toEqual([]);
+    expect(exited.filter(({ follows }) => !follows)).toEqual([]);
   });
 
   it("does not attribute a pod's own failure to a failed machine", () => {
