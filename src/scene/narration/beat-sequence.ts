@@ -44,6 +44,8 @@ export class BeatSequence {
   #condenses = false;
   #rollouts: Rollouts | undefined;
   #recoveries: Recoveries | undefined;
+  /** The failed requests as of the last frame without problems. */
+  #earlierFailures: number | undefined;
   #seen: VisibleState | undefined;
 
   constructor(cluster: Cluster, narrator: Narrator) {
@@ -87,9 +89,10 @@ export class BeatSequence {
    */
   concludingBeats(seen: VisibleState, captions: readonly CaptionView[]): Sentence[] {
     const quietTime = this.isCollecting ? 0 : this.quietTime;
+    if (seen.problems.length === 0) this.#earlierFailures = seen.traffic.failures ?? 0;
     const recoveries = (this.#recoveries ??= lazyRecoveries.ifLoaded?.(this.#cluster));
     const closing =
-      recoveries?.conclusion(seen, quietTime) ??
+      recoveries?.conclusion(seen, quietTime, this.#earlierFailures) ??
       (quietTime >= QUIET_TIME && !recoveries?.isEnding ? this.closingBeat(seen) : undefined);
     if (this.#shown)
       (this.#rollouts ??= lazyRollouts.ifLoaded?.rollouts(this.#cluster))?.begin(seen, captions);

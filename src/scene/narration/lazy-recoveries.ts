@@ -1,4 +1,4 @@
-/** The conclusions of repaired faults. A fault that is older than this code gets one without counts. */
+/** The conclusions of repaired faults. A fault that ends before this code has loaded gets none. */
 import type { Cluster } from "../../cluster/cluster";
 import { Lazy } from "../../shared/lazy";
 import type { Recoveries } from "./recoveries";

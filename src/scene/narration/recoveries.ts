@@ -135,9 +135,14 @@ export class Recoveries {
   /**
    * Call with each frame that selects beats.
    * @param quietTime the time since the last beat or action
+   * @param earlierFailures the failed requests before a fault that is older than the first call, if known
    */
-  conclusion(seen: VisibleState, quietTime: Micros): Sentence | undefined {
-    this.#observe(seen);
+  conclusion(
+    seen: VisibleState,
+    quietTime: Micros,
+    earlierFailures: number | undefined,
+  ): Sentence | undefined {
+    this.#observe(seen, this.#hasObserved ? (seen.traffic.failures ?? 0) : earlierFailures);
     const [first, ...others] = this.#ended;
     if (!first) return undefined;
     const { problems } = seen;
@@ -154,15 +159,13 @@ export class Recoveries {
     return makeSentence("recovered", values, 2, about);
   }
 
-  #observe(seen: VisibleState): void {
-    const { kernel, history, config, masterProcedures } = this.#cluster;
-    const isLate = !this.#hasObserved && kernel.now > (history.entries.at(-1)?.at ?? 0) + SECOND;
+  #observe(seen: VisibleState, failures: number | undefined): void {
+    const { kernel, config, masterProcedures } = this.#cluster;
     this.#hasObserved = true;
     for (const problem of seen.problems.filter(isFault)) {
       const known = this.#outages.get(problem.subject.id);
       if (known && isCause(problem) && !isCause(known.problem)) known.problem = problem;
       if (known) continue;
-      const failures = isLate ? undefined : (seen.traffic.failures ?? 0);
       const outage = { problem, pods: userPods(seen), failures, blockedWrites: false, endedAt: undefined };
       this.#outages.set(problem.subject.id, outage);
     }
