@@ -9,8 +9,7 @@ import type { Narrator } from "./beats";
 import { MAX_FACT_AGE } from "./caption-causes";
 import { Condenser, mergeSteps, type ShownKinds } from "./condenser";
 import { flightsOf } from "../flights/flights";
-import { lazyRecoveries } from "./lazy-recoveries";
-import type { Recoveries } from "./recoveries";
+import { Recoveries } from "./recoveries";
 import { isEnding } from "./pending-beats";
 import { closingBeat, QUIET_TIME } from "./problem-beats";
 import { describesState, reconcileBeat } from "./reconcile-beat";
@@ -43,14 +42,13 @@ export class BeatSequence {
   /** False at a fixed speed, which shows only the newest beat. */
   #condenses = false;
   #rollouts: Rollouts | undefined;
-  #recoveries: Recoveries | undefined;
-  /** The failed requests as of the last frame without problems. */
-  #earlierFailures: number | undefined;
+  readonly #recoveries: Recoveries;
   #seen: VisibleState | undefined;
 
   constructor(cluster: Cluster, narrator: Narrator) {
     this.#cluster = cluster;
     this.#narrator = narrator;
+    this.#recoveries = new Recoveries(cluster);
   }
 
   get current(): CaptionView | null {
@@ -89,11 +87,9 @@ export class BeatSequence {
    */
   concludingBeats(seen: VisibleState, captions: readonly CaptionView[]): Sentence[] {
     const quietTime = this.isCollecting ? 0 : this.quietTime;
-    if (seen.problems.length === 0) this.#earlierFailures = seen.traffic.failures ?? 0;
-    const recoveries = (this.#recoveries ??= lazyRecoveries.ifLoaded?.(this.#cluster));
     const closing =
-      recoveries?.conclusion(seen, quietTime, this.#earlierFailures) ??
-      (quietTime >= QUIET_TIME && !recoveries?.isEnding ? this.closingBeat(seen) : undefined);
+      this.#recoveries.conclusion(seen, quietTime) ??
+      (quietTime >= QUIET_TIME && !this.#recoveries.isEnding ? this.closingBeat(seen) : undefined);
     if (this.#shown)
       (this.#rollouts ??= lazyRollouts.ifLoaded?.rollouts(this.#cluster))?.begin(seen, captions);
     return this.#rollouts?.beatsIn(seen, closing) ?? (closing ? [closing] : []);
@@ -101,12 +97,12 @@ export class BeatSequence {
 
   /** True if a beat may come without a fact or a problem. */
   get needsPolling(): boolean {
-    return Boolean(this.#rollouts?.isActive || this.#recoveries?.isPending);
+    return this.#rollouts?.isActive === true || this.#recoveries.isPending;
   }
 
   /** True if the closing beat of a rollout or a repair is about to come. */
   get awaitsEnding(): boolean {
-    return Boolean(this.#rollouts?.isEnding || this.#recoveries?.isEnding);
+    return this.#rollouts?.isEnding === true || this.#recoveries.isEnding;
   }
 
   onUserAction(): void {

@@ -135,14 +135,9 @@ export class Recoveries {
   /**
    * Call with each frame that selects beats.
    * @param quietTime the time since the last beat or action
-   * @param earlierFailures the failed requests before a fault that is older than the first call, if known
    */
-  conclusion(
-    seen: VisibleState,
-    quietTime: Micros,
-    earlierFailures: number | undefined,
-  ): Sentence | undefined {
-    this.#observe(seen, this.#hasObserved ? (seen.traffic.failures ?? 0) : earlierFailures);
+  conclusion(seen: VisibleState, quietTime: Micros): Sentence | undefined {
+    this.#observe(seen, this.#hasObserved ? (seen.traffic.failures ?? 0) : undefined);
     const [first, ...others] = this.#ended;
     if (!first) return undefined;
     const { problems } = seen;

@@ -6,8 +6,6 @@ import { authorizationObserver } from "../../../kubernetes/apiserver/auth/author
 import { volumeObserver } from "../../../kubernetes/node/kubelet/volumes/volume-observer";
 import { clusterVersionsOf } from "../../../scene/versions/cluster-versions";
 import { lazyVersions } from "../../../scene/versions/lazy-versions";
-import { lazyRecoveries } from "../../../scene/narration/lazy-recoveries";
-import { Recoveries } from "../../../scene/narration/recoveries";
 import { lazyRollouts } from "../../../scene/rollouts/lazy-rollouts";
 import { Openings } from "../../../scene/rollouts/openings";
 import { Rollouts } from "../../../scene/rollouts/rollouts";
@@ -121,7 +119,6 @@ lazyPolicyNarration.provide({
 lazyVersions.provide(clusterVersionsOf);
 lazyPodCpu.provide(addPodCpu);
 lazyWaits.provide((cluster) => new WorkloadWaits(cluster));
-lazyRecoveries.provide((cluster) => new Recoveries(cluster));
 lazyRollouts.provide({
   openings: (recorded) => new Openings(recorded),
   rollouts: (cluster) => new Rollouts(cluster),
