@@ -22,6 +22,7 @@ class Story {
   constructor(config: Partial<ClusterConfig> = {}) {
     this.world = new ClusterHarness({ masters: 1, workers: 3, traffic: 2, ...config });
     this.#builder = new SceneBuilder(this.world.cluster);
+    this.#builder.snapshot();
   }
 
   get scene(): Scene {
