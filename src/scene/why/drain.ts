@@ -3,7 +3,7 @@ import { blockedDrain, blockingBudget, waitingDrain } from "../problems/drains";
 import type { Source } from "../source";
 import { because, type Reason } from "./reasons";
 
-/** What a running drain of this node waits for. It is not known for an earlier time. */
+/** The obstacles to a running drain of this node. They are not known for an earlier time. */
 export function drainReasons({ cluster, standing }: Source, node: Node): Reason[] {
   if (!standing) return [];
   const [budget, wait] = [blockingBudget(cluster, node), waitingDrain(cluster, node)];
