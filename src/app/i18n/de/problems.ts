@@ -127,7 +127,7 @@ export const problems: ProblemMessages = {
   "component-down": ({ name, host }) => `${name} läuft nicht auf ${host}`,
   "component-frozen": ({ name, host }) => `${name} ist auf ${host} eingefroren`,
   "component-unconnected": ({ name, host }) => `${name} auf ${host} bekommt keine Verbindung`,
-  "manifest-ignored": ({ name, host }) => `${name}.yaml auf ${host} ist wirkungslos`,
+  "manifest-ignored": ({ name, host }) => `${name} auf ${host} läuft nicht aus seinem Manifest`,
   "component-starting": ({ name, host }) => `${name} startet auf ${host}`,
   requests: ({ policies, source }) =>
     policies.length === 0

@@ -127,7 +127,7 @@ export const problems: ProblemMessages = {
   "component-down": ({ name, host }) => `${name} is down on ${host}`,
   "component-frozen": ({ name, host }) => `${name} is frozen on ${host}`,
   "component-unconnected": ({ name, host }) => `${name} on ${host} cannot connect`,
-  "manifest-ignored": ({ name, host }) => `${name}.yaml on ${host} has no effect`,
+  "manifest-ignored": ({ name, host }) => `${name} on ${host} does not run from its manifest`,
   "component-starting": ({ name, host }) => `${name} is starting on ${host}`,
   requests: ({ policies, source }) =>
     policies.length === 0
