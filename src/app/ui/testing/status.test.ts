@@ -23,6 +23,7 @@ vi.mock("../core/session/session-transport", () => ({
 }));
 vi.mock("../core/scene/cluster-store", () => ({
   currentScene: () => scene(),
+  DEFAULT_CONFIG: {},
   useCluster: { getState: () => ({ config: {} }), subscribe: () => {} },
 }));
 
