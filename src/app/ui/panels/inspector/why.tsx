@@ -184,6 +184,7 @@ export function WhyPanel({ found }: { readonly found: Inspection }): ReactNode {
       <Policies ids={why.policies ?? []} />
       {unplaced && <Verdicts verdicts={why.verdicts} />}
       {hops.length === 0 ? (
+        why.from.length > 0 &&
         endOfSetup() === undefined && <p className="text-mut">{whyMessages().noChain}</p>
       ) : (
         <Chain hops={hops} verdicts={why.verdicts} onPoint={setPointed} />
