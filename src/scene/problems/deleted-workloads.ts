@@ -1,15 +1,14 @@
 /** Remembers the deleted workloads, whose Services select no pods although their selectors are right. */
 import type { Cluster } from "../../cluster/cluster";
 import { controllerOf } from "../../kubernetes/api/objects/meta";
-import { compileLabelSelector } from "../../kubernetes/api/requests/selector";
 import type { Service } from "../../kubernetes/api/types";
-import { at } from "../../shared/data/record";
+import { at, isRecord } from "../../shared/data/record";
 
 interface DeletedWorkload {
   readonly kind: string;
   readonly namespace: string | undefined;
   readonly name: string;
-  readonly labels: Readonly<Record<string, string>>;
+  readonly labels: Readonly<Record<string, unknown>>;
 }
 
 export const WORKLOAD_KINDS: ReadonlySet<string> = new Set([
@@ -30,9 +29,9 @@ function deletedWorkloads(cluster: Cluster): readonly DeletedWorkload[] {
   for (const fact of trace.factsAfter(lastFact)) {
     const object = fact.kind === "object" && !fact.data.next ? fact.data.prev : undefined;
     if (!object || !WORKLOAD_KINDS.has(object.kind) || controllerOf(object)) continue;
-    const labels = at(object, `${object.kind === "Pod" ? "" : "spec.template."}metadata.labels`) ?? {};
+    const labels = at(object, `${object.kind === "Pod" ? "" : "spec.template."}metadata.labels`);
     const { namespace, name = "" } = object.metadata;
-    all.push({ kind: object.kind, namespace, name, labels: labels as DeletedWorkload["labels"] });
+    all.push({ kind: object.kind, namespace, name, labels: isRecord(labels) ? labels : {} });
   }
   records.set(cluster, { lastFact: trace.lastFact, all: all.slice(-MAX_REMEMBERED) });
   return all;
@@ -43,8 +42,9 @@ export function deletedWorkloadOf(
   cluster: Cluster,
   { metadata, spec }: Service,
 ): DeletedWorkload | undefined {
-  const selector = compileLabelSelector({ matchLabels: spec.selector ?? {} });
+  const selector = Object.entries(spec.selector ?? {});
   return deletedWorkloads(cluster).findLast(
-    ({ namespace, labels }) => namespace === metadata.namespace && selector.matches(labels),
+    ({ namespace, labels }) =>
+      namespace === metadata.namespace && selector.every(([key, value]) => labels[key] === value),
   );
 }
