@@ -11,7 +11,7 @@ import { valuesAmong } from "../../core/session/pointed-values";
 import type { Slide } from "../../core/session/slide";
 import { endOfSetup } from "../../core/session/slide-setup";
 import { isUnschedulable } from "../../core/settings/capacity";
-import { earlierName, podRequest, targetOf, withSecrets } from "../inside/pod/query";
+import { comparedName, earlierName, podRequest, targetOf, withSecrets } from "../inside/pod/query";
 import { insideRequest, narratedSince } from "../inside/query";
 import { exactTimeOf, loopsRequest, plainLoopsRequest, recentBeat, selectedWorkload } from "../loops/query";
 import { packetAt, type Packet } from "../machines/addresses/packet";
@@ -170,6 +170,8 @@ async function queryInside({ send, state, scene, before, view, slide, at, since 
   const viewed = await send(podRequest({ ...withSecrets(target, pointedNames(slide, "secret")), at }));
   const name = earlierName(pod.name, viewed?.uid ?? "", scene, before);
   for (const time of since) await send(podRequest({ ...target, name, at: time }));
+  const compared = comparedName(target, pointedNames(slide, "pod"));
+  if (compared) await send(podRequest({ ...target, name: compared, at }));
 }
 
 async function queryCode({ send, slide: { code }, at }: Context): Promise<void> {

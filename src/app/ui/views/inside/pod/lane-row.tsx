@@ -167,7 +167,7 @@ export function LaneRow({ lane, scale }: { readonly lane: Lane; readonly scale: 
   if (kind === "exits" && marks.length === 0) return null;
   const Marks = kind === "exits" ? Exits : ProbeResults;
   return (
-    <div className="pod-lane" data-lane={id} data-kind={kind}>
+    <div className="pod-lane" data-lane={id} data-kind={kind} data-pod={lane.pod}>
       <span className="lane-name" title={name}>
         <bdi>{name}</bdi>
       </span>

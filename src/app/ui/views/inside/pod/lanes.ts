@@ -16,6 +16,8 @@ export interface Lane {
   readonly id: string;
   readonly kind: "pod" | "container" | "exits" | "probe";
   readonly name: string;
+  /** `NAMESPACE/NAME`, if the lane belongs to another pod than the timeline's. */
+  readonly pod?: string;
   readonly bars: readonly Bar[];
   readonly marks: readonly Mark[];
   /** The state at the time being viewed, shown after the end of the row. */
@@ -187,6 +189,29 @@ export const withRestarts = (lanes: readonly Lane[], { containers }: PodDetail):
       ? { ...lane, note: { text: podMessages().restarts(restarts), tone: "warning" } }
       : lane;
   });
+
+type Lifetime = Pick<PodDetail, "namespace" | "name" | "createdAt" | "time">;
+
+/** Moves the container lanes of `other` to the timeline of `pod`, so that equal ages line up, up to the age of `pod`. */
+export function atEqualAge(lanes: readonly Lane[], other: Lifetime, pod: Lifetime): readonly Lane[] {
+  const shift = pod.createdAt - other.createdAt;
+  const own = lanes.filter(({ kind }) => kind === "container");
+  return own.map(({ id, kind, name, bars }) => ({
+    id: `${other.name}/${id}`,
+    kind,
+    name: own.length > 1 ? `${other.name}/${name}` : other.name,
+    pod: `${other.namespace}/${other.name}`,
+    marks: [],
+    bars: bars
+      .filter(({ from }) => from + shift < pod.time)
+      .map((bar) => ({
+        ...bar,
+        from: bar.from + shift,
+        to: Math.min((bar.to ?? other.time) + shift, pod.time),
+        ...(bar.due !== undefined && { due: bar.due + shift }),
+      })),
+  }));
+}
 
 /** Combines the current lanes with the notes of the viewed time, so that the notes match the drawing. */
 export const withNotesOf = (viewed: readonly Lane[], present: readonly Lane[]): readonly Lane[] =>

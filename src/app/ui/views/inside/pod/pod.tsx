@@ -21,13 +21,13 @@ import { filePlacesOf } from "./files";
 import { Header } from "./header";
 import { headlineOf } from "./headline";
 import { IsolationContent } from "./isolation/isolation";
-import { lanesOf, withNotesOf, withRestarts } from "./lanes";
+import { atEqualAge, lanesOf, withNotesOf, withRestarts } from "./lanes";
 import { plottedContainers } from "./memory-lane";
 import "./pod.css";
 import { targetOf } from "./query";
 import { Timeline } from "./timeline";
 import "./timeline.css";
-import { usePod, usePodBefore, type ContentProps, type PodResponse } from "./use-pod";
+import { useComparedPod, usePod, usePodBefore, type ContentProps, type PodResponse } from "./use-pod";
 
 interface PodInsideProps {
   readonly pod: PodQuery;
@@ -77,6 +77,8 @@ function PodContent({ target, tools, response }: ContentProps): ReactNode {
   const lanes =
     present && present !== viewed ? withNotesOf(viewedLanes, lanesOf(present, showsActual)) : viewedLanes;
   const before = usePodBefore(target, viewed?.uid) ?? found.before;
+  const other = useComparedPod(target);
+  const compared = other && present ? atEqualAge(lanesOf(other, showsActual), other, present) : [];
   const showsDetails = useLayer("inside")?.showsDetails ?? false;
   const isBrief = useIsOnSlide() && !showsDetails;
   // After an interruption, the picture keeps the form that it had at the step.
@@ -119,7 +121,7 @@ function PodContent({ target, tools, response }: ContentProps): ReactNode {
             <Timeline
               key={present.uid}
               pod={present}
-              lanes={hasDrawing ? lanes : withRestarts(lanes, viewed ?? present)}
+              lanes={[...compared, ...(hasDrawing ? lanes : withRestarts(lanes, viewed ?? present))]}
               plotted={plotted}
             />
           )}

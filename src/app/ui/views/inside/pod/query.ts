@@ -15,6 +15,12 @@ export const withSecrets = (target: PodQuery, secrets: readonly string[]): PodQu
   revealed: secrets.map((name) => name.replace(`${target.namespace}/`, "")),
 });
 
+/** Another pod of the namespace that a step points at. The picture draws it for comparison. */
+export const comparedName = (target: PodQuery, pointed: readonly string[]): string | undefined =>
+  pointed
+    .map((name) => name.replace(`${target.namespace}/`, ""))
+    .find((name) => name !== target.name && !name.includes("/"));
+
 /** A pod that is new is compared with the one that it replaces. */
 export function earlierName(
   name: string,

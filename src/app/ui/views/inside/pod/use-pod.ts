@@ -9,7 +9,7 @@ import { useResultBefore, useSceneBefore } from "../../shared/kit/changes";
 import { useIsOnSlide } from "../../shared/on-slide";
 import { followPod, type FindPod, type FollowedPod } from "./follow";
 import { usePointedNames } from "../../shared/pointed-names";
-import { earlierName, podRequest, withSecrets } from "./query";
+import { comparedName, earlierName, podRequest, withSecrets } from "./query";
 
 export interface PodResponse extends FollowedPod {
   readonly present: PodDetail | undefined;
@@ -63,6 +63,18 @@ export function usePodBefore(target: PodQuery, uid = ""): PodDetail | undefined 
       [target, earlier],
     ),
   );
+}
+
+/** The other pod that the slide's step points at. */
+export function useComparedPod(target: PodQuery): PodDetail | undefined {
+  const name = comparedName(target, usePointedNames("pod"));
+  const found = useQuery(
+    useCallback<Query<PodDetail | undefined>>(
+      async (at, signal) => (name ? sendToWorker(podRequest({ ...target, name, at }), signal) : undefined),
+      [target, name],
+    ),
+  );
+  return found instanceof Error || found?.name !== name ? undefined : found;
 }
 
 /** False for a student who follows the teacher. */

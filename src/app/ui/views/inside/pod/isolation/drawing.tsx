@@ -96,14 +96,23 @@ function kernelText(running: ContainerIsolation | undefined): string {
   return running.sandboxRuntime === undefined ? kernel : ownKernel(running.sandboxRuntime);
 }
 
-interface DrawingProps {
+interface Subject {
   readonly pod: PodDetail;
   readonly container: PodContainer;
-  readonly before: PodDetail | undefined;
+}
+
+interface TableProps extends Subject {
+  readonly before?: PodDetail | undefined;
   readonly hidden: readonly string[];
 }
 
-export function IsolationDrawing({ pod, container, before, hidden }: DrawingProps): ReactNode {
+function Table({
+  pod,
+  container,
+  before,
+  hidden,
+  isNeighbor,
+}: TableProps & { readonly isNeighbor?: true }): ReactNode {
   const words = isolationMessages();
   const { name, role } = container;
   const [node, running] = [pod.isolation?.node, runningOf(pod, name)];
@@ -114,33 +123,53 @@ export function IsolationDrawing({ pod, container, before, hidden }: DrawingProp
   const added = earlier ? newlyDeclared(pod, before, name) : [];
   const isOn = node?.isOff === false;
   return (
+    <table
+      aria-label={words.label(name)}
+      data-container={isNeighbor ? undefined : name}
+      data-pod={isNeighbor ? `${pod.namespace}/${pod.name}` : undefined}
+      data-running={running !== undefined}
+    >
+      <thead>
+        <tr>
+          <th scope="col">
+            <Value isChanged={before !== undefined && before.node !== pod.node}>
+              {nodeName || words.noNode}
+            </Value>
+          </th>
+          <th scope="col" data-side="container">
+            <small>{podMessages().roles[role]}</small> <code>{name}</code>
+          </th>
+          <th scope="col" className="isolation-link">
+            <span className="sr-only">{words.link}</span>
+          </th>
+          <th scope="col" data-side="node">
+            <small>{node && (isOn ? words.rest : `${nodeName} ${words.off}`)}</small>
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {rowsOf(pod, container, hidden).map((row, at) => (
+          <TableRow key={row.name} row={row} before={rowsBefore[at]} added={added} />
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+interface DrawingProps extends TableProps {
+  /** A container of another pod on the same node. */
+  readonly neighbor: Subject | undefined;
+}
+
+export function IsolationDrawing({ neighbor, ...own }: DrawingProps): ReactNode {
+  const { pod, container, hidden } = own;
+  const isOn = pod.isolation?.node?.isOff === false;
+  const running = runningOf(pod, container.name);
+  return (
     <Card className="isolation-node" surface="zone" isInactive={!isOn}>
-      <table aria-label={words.label(name)} data-container={name} data-running={running !== undefined}>
-        <thead>
-          <tr>
-            <th scope="col">
-              <Value isChanged={before !== undefined && before.node !== pod.node}>
-                {nodeName || words.noNode}
-              </Value>
-            </th>
-            <th scope="col" data-side="container">
-              <small>{podMessages().roles[role]}</small> <code>{name}</code>
-            </th>
-            <th scope="col" className="isolation-link">
-              <span className="sr-only">{words.link}</span>
-            </th>
-            <th scope="col" data-side="node">
-              <small>{node && (isOn ? words.rest : `${nodeName} ${words.off}`)}</small>
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {rowsOf(pod, container, hidden).map((row, at) => (
-            <TableRow key={row.name} row={row} before={rowsBefore[at]} added={added} />
-          ))}
-        </tbody>
-      </table>
-      {isOn && <p className="isolation-kernel">{kernelText(running)}</p>}
+      <Table {...own} />
+      {neighbor && <Table {...neighbor} hidden={hidden} isNeighbor />}
+      {isOn && <p className="isolation-kernel">{kernelText(neighbor ? undefined : running)}</p>}
       <MeasuredArrows route={route} />
     </Card>
   );

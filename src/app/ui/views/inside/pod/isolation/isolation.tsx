@@ -15,7 +15,7 @@ import { FaultButton, useContainerMenu } from "../container-faults";
 import { Header } from "../header";
 import { headlineOf, type Headline } from "../headline";
 import { hasProcess } from "../labels";
-import { useCanAct, usePodBefore, type ContentProps, type PodResponse } from "../use-pod";
+import { useCanAct, useComparedPod, usePodBefore, type ContentProps, type PodResponse } from "../use-pod";
 import { IsolationDrawing } from "./drawing";
 import "./isolation.css";
 import { rowsOf, runningOf } from "./rows";
@@ -96,6 +96,9 @@ export function IsolationContent(props: ContentProps & { readonly choice: Choice
   const hiddenKinds = useNavigation(({ diagram }) => (isOnSlide ? diagram.hiddenKinds : undefined)) ?? [];
   const hidden = [...hiddenKinds, ...choice.hidden.map((option) => option.replace(/^no-/, ""))];
   const container = pod && chosenContainer(pod, choice.container);
+  const other = useComparedPod(target);
+  const otherContainer = other?.node === pod?.node ? other && chosenContainer(other) : undefined;
+  const neighbor = other && otherContainer && { pod: other, container: otherContainer };
   const { sentence, more } = pod ? headlineFor(pod, choice, showsActual) : missingHeadline(target, response);
   const openMenu = useContainerMenu(pod, showsActual);
   const canCrash = useCanAct() && pod?.goneAt === undefined;
@@ -115,9 +118,15 @@ export function IsolationContent(props: ContentProps & { readonly choice: Choice
           className="isolation-picture"
           forms={FORMS}
           onClick={openMenu}
-          subject={`${pod.uid} ${container.name} ${hidden.join()}`}
+          subject={`${pod.uid} ${container.name} ${hidden.join()} ${neighbor?.pod.uid}`}
         >
-          <IsolationDrawing pod={pod} container={container} before={before} hidden={hidden} />
+          <IsolationDrawing
+            pod={pod}
+            container={container}
+            before={before}
+            hidden={hidden}
+            neighbor={neighbor}
+          />
         </Frame>
       ) : (
         <div className="picture-frame" />
