@@ -79,8 +79,8 @@ test("continues with the focus on the timeline, changes its language, and can be
 // Chromium 159 refuses full screen in the shared tab, which a script has opened.
 inOwnTab("a clicker blanks a question, steps from any panel, and resumes after Esc", async ({ page }) => {
   const isFullScreen = (): Promise<boolean> => page.evaluate(() => document.fullscreenElement !== null);
-  await loadPage(page, "/?lecture&slide=6");
-  expect(await press(page, "PageDown")).toBe("5/1");
+  await loadPage(page, "/?lecture&slide=6&step=2");
+  expect(await press(page, "PageDown")).toBe("5/2");
   const question = await page.locator("[data-slide-caption]").textContent();
   await page.keyboard.press(".");
   await expect(page.locator(".blackout")).toBeFocused();
@@ -90,22 +90,22 @@ inOwnTab("a clicker blanks a question, steps from any panel, and resumes after E
   await page.keyboard.press("Escape");
   await expect(page.locator("[data-moment]")).toHaveCount(0);
   await page.keyboard.press("F5");
-  expect(await positionOf(page)).toBe("5/1");
+  expect(await positionOf(page)).toBe("5/2");
   await expect(page.locator("[data-slide-caption]")).toHaveText(question ?? "");
   expect(await isFullScreen()).toBe(true);
 
   await page.locator(".loops-board [data-host=worker-2] .name").click();
   await page.keyboard.press("i");
   await page.getByRole("tab", { name: "YAML" }).click();
-  expect(await press(page, "PageDown")).toBe("5/2");
+  expect(await press(page, "PageDown")).toBe("5/3");
   await page.locator("[data-dock=kubectl]").click();
   await page.getByRole("textbox", { name: "Terminal input" }).focus();
-  expect(await press(page, "PageDown")).toBe("5/3");
+  expect(await press(page, "PageDown")).toBe("5/4");
 
   await page.getByRole("button", { name: "Exit", exact: true }).click();
   await expect.poll(isFullScreen).toBe(false);
   await chooseFromMenu(page, "lectures", "Kubernetes architecture");
-  expect(await positionOf(page)).toBe("5/3");
+  expect(await positionOf(page)).toBe("5/4");
 });
 
 test("opens a step by its address, and offers actions while it follows a request", async ({ page }) => {
