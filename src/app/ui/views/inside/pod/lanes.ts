@@ -192,7 +192,7 @@ export const withRestarts = (lanes: readonly Lane[], { containers }: PodDetail):
 
 type Lifetime = Pick<PodDetail, "namespace" | "name" | "createdAt" | "time">;
 
-/** Moves the container lanes of `other` to the timeline of `pod`, so that equal ages line up, up to the age of `pod`. */
+/** Moves the container lanes of `other` to the timeline of `pod`, so that equal ages line up. */
 export function atEqualAge(lanes: readonly Lane[], other: Lifetime, pod: Lifetime): readonly Lane[] {
   const shift = pod.createdAt - other.createdAt;
   const own = lanes.filter(({ kind }) => kind === "container");
