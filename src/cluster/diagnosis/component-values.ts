@@ -6,6 +6,8 @@ export type MachineFile = Readonly<{ path: string; line?: number }>;
 /** Each `error` is in the words of the component or its kubelet, and may be empty. */
 export interface ComponentCauses {
   exits: Readonly<{ code: number; error: string }>;
+  /** Its systemd unit did not start at boot. */
+  disabled: Readonly<object>;
   /** It exits for a file that the machine has, but its container does not. */
   unmounted: Readonly<{ path: string; error: string }>;
   /** The kubelet cannot start its container. */

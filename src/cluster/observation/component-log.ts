@@ -9,7 +9,7 @@ const MAX_ERROR_LENGTH = 240;
 const KLOG_HEADER = /^[IWEF]\d{4} [^\]]*\] /;
 
 /** Drops the time and the source file of klog's and etcd's formats. */
-function messageOf(line: string): string {
+export function messageOf(line: string): string {
   if (line.startsWith("{")) {
     const entry = readJson(line);
     return [textIn(entry, "msg"), textIn(entry, "error")].filter(Boolean).join(": ");

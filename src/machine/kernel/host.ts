@@ -341,7 +341,7 @@ export class Host {
       this.#logSystemd(name, `Stopped ${name}.service.`);
       return;
     }
-    this.#logSystemd(name, unitExitMessage(name, status.code));
+    this.#logSystemd(name, unitExitMessage(name, status.code), { code: status.code });
     const restart = this.kernel.schedule(
       unit.restartDelay,
       (u: Unit) => {
@@ -378,8 +378,8 @@ export class Host {
   }
 
   /** Writes systemd's message about a unit to the journal. */
-  #logSystemd(unit: string, text: string): void {
-    this.journal.add({ at: this.kernel.now, unit, pid: 1, text });
+  #logSystemd(unit: string, text: string, exit?: { readonly code: number }): void {
+    this.journal.add({ at: this.kernel.now, unit, pid: 1, text, ...exit });
   }
 }
 

@@ -8,6 +8,8 @@ export interface JournalEntry {
   /** The service's pid; 1 for systemd, 0 for the kernel. */
   readonly pid: number;
   readonly text: Line;
+  /** Set on systemd's message about an exit. */
+  readonly code?: number;
 }
 
 const RETAINED_ENTRIES = 1000;

@@ -22,10 +22,10 @@ import { ELECTED_COMPONENTS, viewMember } from "../start-stop/component-state";
 /** A component that exits sooner has refused its settings. Losing a Lease takes longer. */
 const STARTUP_TIME = 5 * SECOND;
 
-const isSignal = (code: number): boolean => code > 128 && code < 255;
+export const isSignal = (code: number): boolean => code > 128 && code < 255;
 
 /** The file, with the last of its lines that contains the text. Of a repeated flag, the last one counts. */
-function fileAt({ disk }: Host, path: string, text?: string): MachineFile {
+export function fileAt({ disk }: Host, path: string, text?: string): MachineFile {
   const lines = text === undefined ? [] : (diskFiles(disk).read(path) ?? "").split("\n");
   const line = lines.findLastIndex((one) => !/^\s*#/.test(one) && one.includes(text ?? "")) + 1;
   return { path, ...(line > 0 && { line }) };

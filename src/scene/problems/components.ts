@@ -8,6 +8,7 @@ import type { Problem } from "../model/problems";
 import { componentCause, manifestCopy } from "./component-causes";
 import { instancesOf } from "./control-plane";
 import type { ProblemCollector, ProblemInput } from "./input";
+import { unitCause } from "./unit-causes";
 
 /** The problem that keeps a process from working, by the process's id. */
 type Failures = Map<string, Problem>;
@@ -58,6 +59,21 @@ function addProblemsOf(
   failures.set(id, problem);
 }
 
+/** In a cluster that the user builds, a unit is disabled until it is started. */
+function addUnitCauses({ cluster, hosts }: ProblemInput, actual: Problem[]): void {
+  for (const [index, problem] of actual.entries()) {
+    if (problem.key !== "component-down" || !["kubelet", "containerd"].includes(problem.values.name))
+      continue;
+    const { host, name } = problem.values;
+    const machine = cluster.kernel.network.hosts.get(host);
+    const process = hosts.get(host)?.processes.find((one) => one.name === name);
+    // A kubelet also exits because containerd does not answer.
+    const cause = machine && process && !process.waitsFor && unitCause(machine, name);
+    if (cause && !(cause.cause === "disabled" && cluster.config.empty))
+      actual[index] = { ...problem, ...diagnosed(process, cause) };
+  }
+}
+
 /** The component without which a problem arises. */
 function neededComponent(problem: Problem): string | undefined {
   if (problem.key === "no-api") return "kube-apiserver";
@@ -70,6 +86,7 @@ export function addComponentProblems(input: ProblemInput, { actual }: ProblemCol
   const { cluster, hosts } = input;
   // The manifests of a twin are not those of the real machines.
   if (cluster.config.twin !== undefined) return;
+  addUnitCauses(input, actual);
   const failures: Failures = new Map();
   for (const { name: master, isManaged } of cluster.machines.masters) {
     const host = hosts.get(master);

@@ -4,6 +4,7 @@ import { baseName } from "../../../shared/text/path";
 
 /** A test follows each entry, so each must be a sure cure. */
 export const componentAdvice = {
+  enable: (unit: string): string => `Run systemctl enable --now ${unit}.`,
   mountFile: (): string => "Mount it with a hostPath volume.",
   moveBack: (path: string): string => `Move ${path} there.`,
   removeCopy: (copy: string): string => `Move ${copy} out of that directory.`,
@@ -17,6 +18,8 @@ function causeText(values: ComponentDiagnosis): string {
   switch (values.cause) {
     case "exits":
       return `${name} exits with code ${values.code}${quoted(values.error)}`;
+    case "disabled":
+      return `The unit ${name} is disabled, so it did not start at boot. ${componentAdvice.enable(name)}`;
     case "unmounted":
       return (
         `${name} exits${quoted(values.error)} ` +

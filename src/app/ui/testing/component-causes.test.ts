@@ -206,3 +206,18 @@ it("blames no file for a component that exits because etcd is down", () => {
   const master = new Master().type(`mv ${manifest("etcd")} /etc/kubernetes; pkill -9 ${API}`, 100);
   expect(master.problems.filter(({ diagnosis }) => diagnosis?.key === "component")).toEqual([]);
 });
+
+it("says that a kubelet did not start at boot because it is disabled", () => {
+  const master = new Master().type("systemctl disable kubelet; reboot", 120);
+  expectCause(master, "kubelet", componentAdvice.enable("kubelet"));
+  expect(master.type("systemctl enable --now kubelet", 150).problems).toEqual([]);
+});
+
+it.each([
+  ["rm /etc/kubernetes/kubelet.conf", "kubelet.conf", undefined],
+  ["echo '[' > /var/lib/kubelet/config.yaml", "failed to load", "/var/lib/kubelet/config.yaml"],
+])("quotes the error of a kubelet after %s", (command, error, path) => {
+  const master = new Master({}, "worker-1").type(`${command}; systemctl restart kubelet`, 25);
+  expectCause(master, "kubelet", error);
+  expect(master.diagnosis?.file?.path).toBe(path);
+});
