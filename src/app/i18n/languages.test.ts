@@ -325,6 +325,7 @@ const BACKEND = { missing: "port", namespace: "shop", service: "web", servicePor
 const WAIT = { action: "delete", waitsFor: "db-0", until: "ready" } as const;
 
 const REASON: Values<Reasons> = {
+  machines: ["worker-2"],
   count: 1,
   obstacle: { cause: "down", name: "kubelet", host: "worker-1" },
   workload: "Deployment/shop/web",

@@ -27,11 +27,11 @@ export function cutOf(
   return ofPeer ?? (peers.length > 0 ? cuts.find(({ subject }) => subject.id === host) : undefined);
 }
 
-/** What keeps a master's etcd from committing in time. */
+/** The problem that keeps a master's etcd from committing in time. */
 export const etcdImpairmentOf = (input: ProblemInput, all: Problems, host: string): Problem | undefined =>
   cutOf(input, all, host, ({ kind }) => kind === "master") ?? faultOn(all, host, ["slow-disk", ...BAD_LINKS]);
 
-/** What delays the writes of all clients. */
+/** The problem that delays the writes of all clients. */
 export const writeImpairmentOf = (input: ProblemInput, all: Problems): Problem | undefined =>
   input.cluster.machines.masters.map(({ name }) => etcdImpairmentOf(input, all, name)).find(Boolean);
 
