@@ -14,6 +14,9 @@ const SETTLING_TIME = 5 * SECOND;
 /** A conclusion waits this long for the cluster to settle: enough for an election and a node's grace period. */
 const MAX_WAIT = 90 * SECOND;
 
+/** Requests that fail within this time after a repair belong to its story. */
+const AFTER_EFFECTS = 180 * SECOND;
+
 /** These are never the effect of another problem. */
 const CAUSES: ReadonlySet<ProblemKey> = new Set(["node-down", "link-cut", "fault", "component-frozen"]);
 const NODE_SYMPTOMS: ReadonlySet<ProblemKey> = new Set(["node-not-ready", "node-condition"]);
@@ -117,6 +120,10 @@ export class Recoveries {
   #hasObserved = false;
   /** The outages that the next conclusion is about. */
   #ended: readonly Outage[] = [];
+  /** The last conclusion, and the length of the history at that time. */
+  #concluded:
+    | { readonly outages: readonly Outage[]; readonly commands: number; relapsed: boolean }
+    | undefined;
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster;
@@ -137,6 +144,7 @@ export class Recoveries {
    * @param quietTime the time since the last beat or action
    */
   conclusion(seen: VisibleState, quietTime: Micros): Sentence | undefined {
+    this.#reopen(seen);
     this.#observe(seen, this.#hasObserved ? (seen.traffic.failures ?? 0) : undefined);
     const [first, ...others] = this.#ended;
     if (!first) return undefined;
@@ -149,9 +157,24 @@ export class Recoveries {
     const subjects = subjectsOf(faults, seen);
     const values = { ...subjects, ...lossesOf([first, ...others], seen) };
     for (const { subject } of faults) this.#outages.delete(subject.id);
+    const commands = this.#cluster.history.entries.length;
+    this.#concluded = { outages: this.#ended, commands, relapsed: false };
     this.#ended = [];
     const about = [...subjects.machines, ...subjects.components.map(({ host, name }) => `${host}/${name}`)];
     return makeSentence("recovered", values, 2, about);
+  }
+
+  /** Requests can fail after a conclusion, as while a node has old rules. It is repeated once they succeed again. */
+  #reopen({ problems }: VisibleState): void {
+    const { kernel, history } = this.#cluster;
+    if (this.#concluded?.commands !== history.entries.length) return;
+    const { outages } = this.#concluded;
+    this.#concluded.relapsed ||=
+      problems.some(({ key }) => key === "requests") &&
+      outages.some(({ endedAt = 0 }) => kernel.now < endedAt + AFTER_EFFECTS);
+    if (!this.#concluded.relapsed || problems.length > 0) return;
+    for (const outage of outages) this.#outages.set(outage.problem.subject.id, outage);
+    this.#concluded = undefined;
   }
 
   #observe(seen: VisibleState, failures: number | undefined): void {
