@@ -14,8 +14,7 @@ const RECOVERY_SECONDS = 420;
 /** A conclusion comes within this time after the last problem. */
 const CLOSING_SECONDS = 15;
 
-/** A drain is no fault, so its story ends with the node or the workload. */
-const DRAIN_ENDINGS = ["node-uncordoned", "deployments-done", "workloads-settled"];
+const ENDINGS = ["recovered", "node-uncordoned", "deployments-done", "workloads-settled"];
 
 type Repair = readonly [Action, Entity | null];
 
@@ -70,8 +69,9 @@ function* recoveryErrors(stage: Stage, all: readonly Broken[]): Generator<string
     return;
   }
   const { beat } = stage.scene;
-  const endings = ["recovered", ...(drains.length > 0 ? DRAIN_ENDINGS : [])];
-  if (!beat || !endings.includes(beat.key) || "remaining" in beat.values)
+  if (faults.length > 0 && !stage.shownBeats.has("recovered"))
+    yield "ending: nothing says what has recovered";
+  if (!beat || !ENDINGS.includes(beat.key) || "remaining" in beat.values)
     yield `ending: ${beat ? `${beat.key} "${captionToString(beat)}"` : "none"}`;
 }
 

@@ -28,6 +28,8 @@ function commandOf(request: PageRequest, id: string): Command {
 export class Stage {
   readonly world: ClusterHarness;
   readonly #builder: SceneBuilder;
+  /** The keys of the beats so far. */
+  readonly shownBeats = new Set<string | undefined>();
   scene: Scene;
 
   constructor(config: Partial<ClusterConfig>) {
@@ -80,7 +82,10 @@ export class Stage {
 
   #frame(): void {
     this.scene = this.#builder.snapshot();
-    while (this.#builder.showNextBeat()) this.scene = { ...this.scene, beat: this.#builder.beat };
+    while (this.#builder.showNextBeat()) {
+      this.scene = { ...this.scene, beat: this.#builder.beat };
+      this.shownBeats.add(this.scene.beat?.key);
+    }
   }
 
   why(entity: Entity): Why {
