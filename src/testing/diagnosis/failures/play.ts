@@ -14,7 +14,12 @@ const RECOVERY_SECONDS = 420;
 /** A conclusion comes within this time after the last problem. */
 const CLOSING_SECONDS = 15;
 
-const ENDINGS = ["recovered", "node-uncordoned", "deployments-done", "workloads-settled"];
+const ENDINGS: ReadonlySet<string> = new Set([
+  "recovered",
+  "node-uncordoned",
+  "deployments-done",
+  "workloads-settled",
+]);
 
 type Repair = readonly [Action, Entity | null];
 
@@ -71,7 +76,7 @@ function* recoveryErrors(stage: Stage, all: readonly Broken[]): Generator<string
   const { beat } = stage.scene;
   if (faults.length > 0 && !stage.shownBeats.has("recovered"))
     yield "ending: nothing says what has recovered";
-  if (!beat || !ENDINGS.includes(beat.key) || "remaining" in beat.values)
+  if (!beat || !ENDINGS.has(beat.key) || "remaining" in beat.values)
     yield `ending: ${beat ? `${beat.key} "${captionToString(beat)}"` : "none"}`;
 }
 
