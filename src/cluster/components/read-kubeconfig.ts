@@ -12,7 +12,7 @@ import { parseKubeconfig } from "../../tools/kubectl/config/kubeconfig";
 import { failingProgram, hostPathOf } from "./component-flags";
 import type { ClientProgram } from "./kubeconfig";
 
-/** What a process has read from its kubeconfig. */
+/** The settings that a process has read from its kubeconfig. */
 export interface KubeconfigUse {
   /** On the machine. */
   readonly path: string;

@@ -15,8 +15,8 @@ export interface ComponentCauses {
   "invalid-manifest": Readonly<{ error: string }>;
   /** `foundAt` is a file of the manifest's name outside the kubelet's `directory`. */
   "no-manifest": Readonly<{ directory: string; foundAt?: string }>;
-  /** The kubelet runs the pod from `copy`, which differs from the manifest. */
-  "manifest-copy": Readonly<{ copy: string }>;
+  /** The kubelet runs the pod from `duplicate`, which differs from the manifest. */
+  "duplicate-manifest": Readonly<{ duplicate: string }>;
   /** The API server's flags name no member of etcd, or another authority than etcd's. */
   "wrong-etcd": Readonly<{ error: string }>;
   /** The kubeconfig names no API server. */

@@ -76,6 +76,21 @@ function currentFailure(
   return problem && { problem };
 }
 
+function withLivingMembers(beat: Of<"quorum-lost">, seen: VisibleState): Beat {
+  const alive = seen.health.etcdUp;
+  const running = [...seen.hosts.values()].filter(
+    ({ learner, processes }) =>
+      !learner && processes.some((one) => one.name === "etcd" && one.alive && !one.frozen),
+  );
+  const isPartitioned =
+    running.length > alive && [...seen.links.values()].some((link) => link.cutAB || link.cutBA);
+  const { isPartitioned: _before, ...values } = beat.values;
+  return {
+    ...beat,
+    values: { ...values, alive, ...(isPartitioned && { isPartitioned }) },
+  };
+}
+
 function recount(beat: Beat, seen: VisibleState): Beat {
   switch (beat.key) {
     case "power-lost": {
@@ -104,20 +119,8 @@ function recount(beat: Beat, seen: VisibleState): Beat {
       const now = seen.problems.find(({ key, subject }) => key === beat.key && subject.id === beat.about[0]);
       return now?.key === beat.key ? { ...beat, values: now.values } : beat;
     }
-    case "quorum-lost": {
-      const alive = seen.health.etcdUp;
-      const running = [...seen.hosts.values()].filter(
-        ({ learner, processes }) =>
-          !learner && processes.some((one) => one.name === "etcd" && one.alive && !one.frozen),
-      );
-      const isPartitioned =
-        running.length > alive && [...seen.links.values()].some((link) => link.cutAB || link.cutBA);
-      const { isPartitioned: _before, ...values } = beat.values;
-      return {
-        ...beat,
-        values: { ...values, alive, ...(isPartitioned && { isPartitioned }) },
-      };
-    }
+    case "quorum-lost":
+      return withLivingMembers(beat, seen);
     case "you-sent": {
       const { detail } = seen.hosts.get("load-balancer")?.processes[0] ?? {};
       return detail?.key === "backends" && detail.healthy > seen.health.apiUp

@@ -152,11 +152,11 @@ function manifestsOf(kubelet: Process, name: string): Manifests {
 }
 
 /** Set if the kubelet runs a second file's pod, so that an edit of the manifest has no effect. */
-export function manifestCopy(kubelet: Process, name: string): ComponentCause | undefined {
+export function duplicateManifest(kubelet: Process, name: string): ComponentCause | undefined {
   const { own, used } = manifestsOf(kubelet, name);
   if (own === undefined || used === undefined || own.path === used.path) return undefined;
   const isSame = typeof own.pod !== "string" && deepEqual(own.pod.spec, used.pod.spec);
-  return isSame ? undefined : { cause: "manifest-copy", copy: used.path, file: { path: own.path } };
+  return isSame ? undefined : { cause: "duplicate-manifest", duplicate: used.path, file: { path: own.path } };
 }
 
 /** Undefined for a component that works, and if its machine shows no cause. */

@@ -5,7 +5,7 @@ import { isComponent } from "../../shared/contracts/components";
 import { supervisorOf } from "../../shared/contracts/start-stop";
 import type { ProcessView } from "../model/hosts";
 import type { Problem } from "../model/problems";
-import { componentCause, manifestCopy } from "./component-causes";
+import { componentCause, duplicateManifest } from "./component-causes";
 import { instancesOf } from "./control-plane";
 import type { ProblemCollector, ProblemInput } from "./input";
 import { unitCause } from "./unit-causes";
@@ -45,8 +45,8 @@ function addProblemsOf(
   const kubelet = input.cluster.kernel.network.hosts.get(host)?.processes.get("kubelet");
   if (kubelet === undefined) return;
   const base = { values: { host, name }, subject: { kind: "process", id }, severity: "warning" } as const;
-  const copy = manifestCopy(kubelet, name);
-  if (copy) actual.push({ ...base, key: "manifest-ignored", ...diagnosed(process, copy) });
+  const duplicate = duplicateManifest(kubelet, name);
+  if (duplicate) actual.push({ ...base, key: "manifest-ignored", ...diagnosed(process, duplicate) });
   const cause = componentCause(input.cluster, kubelet, name);
   // An API server also exits because etcd does not answer.
   const lacksEtcd = name === "kube-apiserver" && (process.waitsFor || input.health.writes === "no-quorum");

@@ -25,10 +25,10 @@ function causeText(values: ComponentDiagnosis): string {
         `Das Kubelet findet in ${values.directory} kein Manifest von ${name}.` +
         (values.foundAt ? ` Verschiebe ${values.foundAt} dorthin.` : "")
       );
-    case "manifest-copy":
+    case "duplicate-manifest":
       return (
-        `${baseName(values.copy)} definiert denselben Pod, und das Kubelet verwendet stattdessen diese Datei. ` +
-        `Verschiebe ${values.copy} aus dem Verzeichnis.`
+        `${baseName(values.duplicate)} definiert denselben Pod, und das Kubelet verwendet stattdessen diese Datei. ` +
+        `Verschiebe ${values.duplicate} aus dem Verzeichnis.`
       );
     case "wrong-etcd":
       return `${name} erreicht etcd nicht${quoted(values.error)}`;
@@ -42,6 +42,6 @@ function causeText(values: ComponentDiagnosis): string {
 
 export function componentDiagnosis(values: ComponentDiagnosis): string {
   const { file, cause } = values;
-  if (file === undefined || cause === "manifest-copy") return causeText(values);
+  if (file === undefined || cause === "duplicate-manifest") return causeText(values);
   return `${causeText(values)} Prüfe ${file.line ? `Zeile ${file.line} von ` : ""}${file.path}.`;
 }

@@ -12,6 +12,7 @@ import { faultCaptions, leakCaption } from "./faults";
 import { deletionWait, drainWait, lossesText, recoveredSentence } from "./endings";
 import { obstacleText } from "./obstacles";
 import { plural, by } from "./plural";
+import { theContainer, these, are, evictionText, formatWait, graceText } from "./pod-phrases";
 import { links } from "./links";
 import { firstWords, problems } from "./problems";
 import { refusedSentence, unsentSentences } from "./refusals";
@@ -28,43 +29,9 @@ import { blamed, causes } from "./caption-causes";
 import { captionAdvice } from "./caption-advice";
 import { decimalText } from "../units";
 
-const theContainer = (name?: string): string => (name ? `den Container ${name}` : "den Container");
-
-/** Returns the name of a single pod, or the count of several. */
-const these = (pods: readonly string[], isSystem = false): string =>
-  pods.length === 1 ? (pods[0] ?? "") : `${pods.length} ${isSystem ? "System-Pods" : "Pods"}`;
-const are = (things: readonly string[]): string => by(things, "ist", "sind");
-
 const listed = nameList("und");
 
-function evictionText({
-  pods,
-  host,
-  seconds,
-  notReadyFor,
-  evictedBy,
-}: CaptionMessages["pods-evicted"]): string {
-  const evicted = `${these(pods)} ${by(pods, "wird", "werden")} entfernt`;
-  if (notReadyFor !== undefined) return `${host} ist seit ${formatWait(notReadyFor)} NotReady: ${evicted}.`;
-  if (evictedBy === undefined) return `${evicted}: ${host} hat einen NoExecute-Taint.`;
-  const limit = seconds === 0 ? `auf ${host} nicht` : `nur ${formatWait(seconds)} lang`;
-  return `${evicted}: ${by(pods, "Er toleriert", "Sie tolerieren")} den Taint ${evictedBy} ${limit}.`;
-}
-
-const formatWait = (seconds: number): string =>
-  seconds > 0 && seconds % 60 === 0
-    ? `${seconds / 60} ${seconds === 60 ? "Minute" : "Minuten"}`
-    : `${seconds} s`;
-
 const writer = (byController = false): string => (byController ? "Dein Controller hat" : "Du hast");
-
-function graceText({ pods, seconds, all = 0, isNodeGone }: CaptionMessages["pods-deleted"]): string {
-  const [its, has] = all === 0 && pods.length === 1 ? ["Sein", "Er hat"] : ["Ihr", "Sie haben"];
-  if (isNodeGone) return `${its} Node existiert nicht mehr.`;
-  return seconds === 0
-    ? "Es gibt keine Grace Period."
-    : `${has} höchstens ${seconds} s Zeit, um sich zu beenden.`;
-}
 
 const LOST_MASTER = {
   provider: "Die Maschine gehört dem Cloud-Anbieter. Keiner deiner Pods läuft dort.",

@@ -7,7 +7,7 @@ export const componentAdvice = {
   enable: (unit: string): string => `Run systemctl enable --now ${unit}.`,
   mountFile: (): string => "Mount it with a hostPath volume.",
   moveBack: (path: string): string => `Move ${path} there.`,
-  removeCopy: (copy: string): string => `Move ${copy} out of that directory.`,
+  removeDuplicate: (path: string): string => `Move ${path} out of that directory.`,
   restartAfterEdit: (): string => "It reads the file only when its container starts.",
 };
 
@@ -34,10 +34,10 @@ function causeText(values: ComponentDiagnosis): string {
         `The kubelet finds no manifest of ${name} in ${values.directory}.` +
         (values.foundAt ? ` ${componentAdvice.moveBack(values.foundAt)}` : "")
       );
-    case "manifest-copy":
+    case "duplicate-manifest":
       return (
-        `${baseName(values.copy)} defines the same pod, and the kubelet runs that file instead. ` +
-        componentAdvice.removeCopy(values.copy)
+        `${baseName(values.duplicate)} defines the same pod, and the kubelet runs that file instead. ` +
+        componentAdvice.removeDuplicate(values.duplicate)
       );
     case "wrong-etcd":
       return `${name} cannot connect to etcd${quoted(values.error)}`;
@@ -51,6 +51,6 @@ function causeText(values: ComponentDiagnosis): string {
 
 export function componentDiagnosis(values: ComponentDiagnosis): string {
   const { file, cause } = values;
-  if (file === undefined || cause === "manifest-copy") return causeText(values);
+  if (file === undefined || cause === "duplicate-manifest") return causeText(values);
   return `${causeText(values)} Check ${file.line ? `line ${file.line} of ` : ""}${file.path}.`;
 }

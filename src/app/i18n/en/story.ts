@@ -13,6 +13,7 @@ import { faultCaptions, leakCaption } from "./fault-captions";
 import { deletionWait, drainWait, lossesText, recoveredSentence } from "./endings";
 import { obstacleText } from "./obstacles";
 import { plural } from "./plural";
+import { theContainer, these, are, it, evictionText, formatWait, graceText } from "./pod-phrases";
 import { links } from "./links";
 import { firstWords, problems } from "./problems";
 import { refusedSentence, unsentSentences } from "./refusals";
@@ -48,43 +49,7 @@ export interface StoryMessages {
   readonly standIn: (old: string, now: string) => string;
 }
 
-const theContainer = (name?: string): string => (name ? `the container ${name}` : "the container");
-
-/** Returns the name of a single pod, or the count of several. */
-const these = (pods: readonly string[], isSystem = false): string =>
-  pods.length === 1 ? (pods[0] ?? "") : `${pods.length} ${isSystem ? "system pods" : "pods"}`;
-const are = (things: readonly string[]): string => (things.length === 1 ? "is" : "are");
-const it = (things: readonly string[], one: string, many: string): string =>
-  things.length === 1 ? one : many;
-
 const listed = nameList("and");
-
-function evictionText({
-  pods,
-  host,
-  seconds,
-  notReadyFor,
-  evictedBy,
-}: CaptionMessages["pods-evicted"]): string {
-  const evicted = `${these(pods)} ${are(pods)} evicted`;
-  if (notReadyFor !== undefined)
-    return `${host} has been NotReady for ${formatWait(notReadyFor)}: ${it(pods, "", "its ")}${evicted}.`;
-  if (evictedBy === undefined) return `${evicted} from ${host} because of a NoExecute taint.`;
-  return seconds === 0
-    ? `${evicted}: ${it(pods, "it does", "they do")} not tolerate the taint ${evictedBy} on ${host}.`
-    : `${evicted}: ${it(pods, "it tolerates", "they tolerate")} ` +
-        `the taint ${evictedBy} for only ${formatWait(seconds)}.`;
-}
-
-/** Formats seconds: 300 as "5 minutes", 45 as "45 s". */
-const formatWait = (seconds: number): string =>
-  seconds > 0 && seconds % 60 === 0 ? `${seconds / 60} minute${seconds === 60 ? "" : "s"}` : `${seconds} s`;
-
-function graceText({ pods, seconds, all = 0, isNodeGone }: CaptionMessages["pods-deleted"]): string {
-  const [its, has] = all === 0 && pods.length === 1 ? ["Its", "It has"] : ["Their", "They have"];
-  if (isNodeGone) return `${its} Node no longer exists.`;
-  return seconds === 0 ? "There is no grace period." : `${has} at most ${seconds} s to terminate.`;
-}
 
 const LOST_MASTER = {
   provider: "It is one of the cloud provider’s machines, and runs none of your pods.",

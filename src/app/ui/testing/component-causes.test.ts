@@ -158,7 +158,11 @@ describe("advice", () => {
     const copy = `${manifest(SCHEDULER)}.bak`;
     const master = new Master().type(`cp ${manifest(SCHEDULER)} ${copy}`, 60);
     expect(master.problems).toEqual([]);
-    expectCause(master.type(addFlag(SCHEDULER, "--v=2"), 30), SCHEDULER, componentAdvice.removeCopy(copy));
+    expectCause(
+      master.type(addFlag(SCHEDULER, "--v=2"), 30),
+      SCHEDULER,
+      componentAdvice.removeDuplicate(copy),
+    );
     expect(master.type(`mv ${copy} /tmp`, 60).problems).toEqual([]);
     const pod = master.world.cluster.recorded.pods.get("kube-system/kube-scheduler-master-1");
     expect(pod?.spec.containers[0]?.command).toContain("--v=2");
