@@ -78,7 +78,8 @@ function apiFailureOf(input: ProblemInput, all: Problems, host: string): Problem
   const own = masters.includes(host)
     ? ofServer(host)
     : (cutFromBalancer(host) ?? ofEach(masters.map((id) => cutFromBalancer(id) ?? ofServer(id))));
-  return own ?? lossOfWrites(all);
+  // The load balancer keeps a client on an API server that is only slow.
+  return own ?? lossOfWrites(all) ?? writeImpairmentOf(input, all);
 }
 
 /** The first cause, if there is one for each item. */
