@@ -1,4 +1,4 @@
-/** What a command has broken, and whether a problem or a reason says so. */
+/** Describes the parts that a command has broken, and tests whether a problem or a reason says so. */
 import type { Command } from "../../../cluster/commands";
 import type { Problem } from "../../../scene/model/problems";
 import type { Scene } from "../../../scene/model/scene";

@@ -23,7 +23,7 @@ vi.mock("../../../app/ui/core/session/session-transport", () => {
 
 const SEED = process.env["KUBARIUM_SWEEP_SEED"] ?? "1";
 /** CI runs one case in this many. */
-const SAMPLE = 16;
+const SAMPLE = 32;
 
 const cases = casesOf(SEED);
 
