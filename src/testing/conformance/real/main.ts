@@ -2,6 +2,7 @@
 import { parseArgs } from "node:util";
 import { runMain } from "../../../cli/main";
 import { findBinaries } from "./binaries";
+import { compareHelm, recordHelm } from "./helm/record";
 import { checkLabs } from "./labs";
 import { checkHost } from "./node/guest-disk";
 import { writeNodeRecord } from "./node/record";
@@ -18,6 +19,7 @@ import { MEMBERSHIP_STORIES } from "./membership/stories";
 const ALL = [...STORY_NAMES, ...Object.keys(MEMBERSHIP_STORIES), "requests"];
 const USAGE = `usage: npm run real -- [--programs FOLDER] [--clusters N] [--from-takes] [node [--compare]] [NAME…]
        npm run real -- [--programs FOLDER] labs
+       npm run real -- helm [--compare FIRST_SEED]
 names: ${ALL.join(" ")}
 names after "node": ${NODE_STORY_NAMES.join(" ")}`;
 const options = {
@@ -79,6 +81,9 @@ runMain(async () => {
   if (positionals[0] === "node")
     await recordNode(chooseNames(positionals.slice(1), NODE_STORY_NAMES), values);
   else if (positionals.join(" ") === "labs") await checkLabs(findBinaries(values.programs));
+  else if (positionals.join(" ") === "helm" && !values.compare) await recordHelm();
+  else if (/^helm \d{1,9}$/.test(positionals.join(" ")) && values.compare)
+    await compareHelm(Number(positionals[1]));
   else if (values.compare) throw new Error(USAGE);
   else await recordControlPlane(chooseNames(positionals, ALL), values);
 });
