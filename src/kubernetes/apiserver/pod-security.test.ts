@@ -99,6 +99,17 @@ describe("Pod Security Standards", () => {
     ]);
   });
 
+  it("allow an unmasked /proc in a user namespace only at the level baseline", () => {
+    const spec = { ...withContext({ procMount: "Unmasked" }), hostUsers: false };
+    const text = 'procMount (container "web" must not set securityContext.procMount to "Unmasked")';
+    const aboutProc = (texts: readonly string[]): readonly string[] =>
+      texts.filter((one) => one.startsWith("procMount"));
+    expect(textsOf("baseline", spec)).toEqual([]);
+    expect(textsOf("baseline", spec, 34)).toEqual([text]);
+    for (const version of [34, 35]) expect(aboutProc(textsOf("restricted", spec, version))).toEqual([text]);
+    expect(aboutProc(textsOf("restricted", { ...spec, hostUsers: true }))).toEqual([text]);
+  });
+
   it("use the requested policy version", () => {
     const root = { securityContext: { runAsUser: 0 } };
     expect(textsOf("restricted", root)).toEqual(["runAsUser=0 (pod must not set runAsUser=0)"]);

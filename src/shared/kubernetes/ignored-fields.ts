@@ -26,8 +26,7 @@ export const IGNORED_API_FIELDS: Readonly<Record<string, Readonly<Record<string,
   // Only chown, network changes and setting the clock check capabilities in the simulation.
   Capabilities: {
     drop: (value, ancestors) =>
-      isSetForRoot(value, ancestors) &&
-      !/"(?:ALL|(?:CAP_)?(?:CHOWN|NET_ADMIN|SYS_TIME))"/.test(JSON.stringify(value)),
+      isSetForRoot(value, ancestors) && !/"(?:ALL|CHOWN|NET_ADMIN|SYS_TIME)"/.test(JSON.stringify(value)),
   },
   GRPCAction: { service: isSet },
   PersistentVolumeClaimSpec: { dataSource: isSet, dataSourceRef: isSet, volumeAttributesClassName: isSet },

@@ -170,13 +170,16 @@ export const privileged: CheckPod = (spec) => {
   return toViolation("privileged", containers.length === 0 ? undefined : text);
 };
 
-export const procMount: CheckPod = (spec, _meta, version) => {
+export const restrictedProcMount: CheckPod = (spec) => {
   const valueOf = (c: Container): string => c.securityContext?.procMount ?? "Default";
-  const containers = isApart(spec, version) ? [] : namesOf(spec, (c) => valueOf(c) !== "Default");
+  const containers = namesOf(spec, (c) => valueOf(c) !== "Default");
   const values = sorted(containersOf(spec).map(valueOf)).filter((value) => value !== "Default");
   const text = `${named("container", containers)} must not set securityContext.procMount to ${quoted(values)}`;
   return toViolation("procMount", containers.length === 0 ? undefined : text);
 };
+
+export const baselineProcMount: CheckPod = (spec, meta, version) =>
+  isApart(spec, version) ? undefined : restrictedProcMount(spec, meta, version);
 
 const SELINUX_TYPES = ["", "container_t", "container_init_t", "container_kvm_t"];
 

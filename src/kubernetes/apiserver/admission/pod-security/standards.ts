@@ -44,7 +44,11 @@ const BASELINE: readonly (Check & { readonly stricter?: CheckPod })[] = [
   { check: checks.hostPorts, field: "ports" },
   { check: checks.hostProbes, since: 34 },
   { check: checks.privileged, field: "securityContext.privileged" },
-  { check: checks.procMount, field: "securityContext.procMount" },
+  {
+    check: checks.baselineProcMount,
+    field: "securityContext.procMount",
+    stricter: checks.restrictedProcMount,
+  },
   { check: checks.seLinuxOptions, field: "securityContext.seLinuxOptions" },
   {
     check: checks.baselineSeccomp,
@@ -58,6 +62,7 @@ const BASELINE: readonly (Check & { readonly stricter?: CheckPod })[] = [
 const RESTRICTED: readonly Check[] = [
   { check: checks.allowPrivilegeEscalation, field: "securityContext.allowPrivilegeEscalation", since: 8 },
   { check: checks.restrictedCapabilities, field: "securityContext.capabilities", since: 22 },
+  { check: checks.restrictedProcMount, field: "securityContext.procMount", since: 35 },
   { check: checks.restrictedVolumes },
   { check: checks.runAsNonRoot, field: "securityContext.runAsNonRoot" },
   { check: checks.runAsUser, field: "securityContext.runAsUser", since: 23 },

@@ -9,7 +9,10 @@ const DEFAULT_CAPABILITIES = new Set(
   ).split(" "),
 );
 
-/** Whether root has this capability. containerd applies `add: ALL`, `drop: ALL`, the additions, then the drops. */
+/**
+ * Whether root has this capability. containerd applies `add: ALL`, `drop: ALL`, the additions, then the drops.
+ * It puts `CAP_` before each name, so a name that already has this prefix matches nothing.
+ */
 export function isCapable(
   {
     privileged,
@@ -18,7 +21,7 @@ export function isCapable(
   name: string,
 ): boolean {
   const has = (list: readonly string[], wanted: string): boolean =>
-    list.some((one) => one.toUpperCase().replace(/^CAP_/, "") === wanted);
+    list.some((one) => one.toUpperCase() === wanted);
   const isInBase = !has(drop, "ALL") && (has(add, "ALL") || DEFAULT_CAPABILITIES.has(name));
   return privileged === true || ((isInBase || has(add, name)) && !has(drop, name));
 }
