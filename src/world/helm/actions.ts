@@ -16,14 +16,26 @@ import {
   TemplateLimitError,
   waitForObject,
   type Context,
+  type Info,
 } from "../kit/kubectl";
 import { isRecord, recordsIn, textIn } from "../kit/shared";
 import { ignoredValuesWarning, includesBuiltIn } from "./built-in";
 import { nameOf, type Chart } from "./chart";
 import { ChartFailure } from "./chart-failure";
+import { deadlineOf, dryRunOf, isOn, isWaiting } from "./flags";
 import { inRange } from "./functions/versions";
 import { DEBUG, manifestText, readManifests, sortManifests, type Hook, type Manifest } from "./manifests";
-import { applyAll, checkOwners, holds, infosOf, removeAll, runHooks, waitForAll } from "./objects";
+import {
+  applyAll,
+  checkOwners,
+  holds,
+  infosOf,
+  look,
+  remove,
+  removeAll,
+  runHooks,
+  waitForAll,
+} from "./objects";
 import { become, currentOf, forget, keep, storedChart, storedHook, type Release } from "./releases";
 import { render, type RenderContext } from "./render";
 import { describeRender } from "./sources/describe";
@@ -103,7 +115,7 @@ export function* renderFor(
   const cluster = {
     ...(yield* clusterOf(context)),
     skipsSchemas: context.flags.bool("skip-schema-validation"),
-    ...(["client", "true"].includes(context.flags.string("dry-run")) ? {} : { lookUp: recall }),
+    ...(dryRunOf(context) === "client" ? {} : { lookUp: recall }),
   };
   for (;;)
     try {
@@ -257,18 +269,47 @@ export function* makeKinds(context: Context, chart: Chart): Task {
   context.discovery.invalidate();
 }
 
-/** Whether to roll back on failure. */
-export const isAtomic = ({ flags }: Context): boolean =>
-  ["rollback-on-failure", "atomic"].some((name) => flags.has(name) && flags.bool(name));
+const isSame = (a: Info, b: Info): boolean =>
+  a.name === b.name && a.namespace === b.namespace && a.mapping.resource === b.mapping.resource;
 
-/** Whether `--wait` is enabled, with or without a strategy. */
-export const isWaiting = ({ flags }: Context): boolean =>
-  !["false", "hookOnly"].includes(flags.string("wait"));
+const without = (infos: readonly Info[], others: readonly Info[]): Info[] =>
+  infos.filter((info) => !others.some((one) => isSame(one, info)));
 
-export const deadlineOf = (context: Context): number =>
-  context.io.process.now + context.flags.duration("timeout");
+/** A rollback starts from the latest revision in any status, so it removes what a failed upgrade added. */
+const liveOf = (before: readonly Release[], event: Event): Release | undefined =>
+  event === "upgrade" ? currentOf(before) : before.at(-1);
 
-const FORCING = ["force-conflicts", "force-replace", "force"];
+/**
+ * The objects of a revision, and those that it no longer has.
+ * @throws Failure if a new object exists and belongs to someone else
+ */
+export function* planRelease(
+  context: Context,
+  { name, manifest }: Release,
+  event: Event,
+  before: readonly Release[],
+): Task<{ readonly infos: readonly Info[]; readonly dropped: readonly Info[] }> {
+  const infos = yield* infosOf(context, readManifests(name, manifest));
+  const live = event === "install" ? undefined : liveOf(before, event);
+  const old = live === undefined || live.info.status === "uninstalled" ? "" : live.manifest;
+  const had = yield* infosOf(context, readManifests(name, old));
+  if (event !== "rollback" && !isOn(context, "take-ownership"))
+    yield* checkOwners(context, without(infos, had), name, event === "install" ? "install" : "update");
+  return { infos, dropped: without(had, infos) };
+}
+
+function* absentOf(context: Context, infos: readonly Info[]): Task<readonly Info[]> {
+  const absent: Info[] = [];
+  for (const info of infos) if ((yield* look(context, info)) === undefined) absent.push(info);
+  return absent;
+}
+
+/** Helm cannot replace objects with server-side apply. An installation that only creates objects ignores the flag. */
+function* refuseReplacing(context: Context, infos: readonly Info[], event: Event): Task {
+  if (!isOn(context, "force-replace") && !isOn(context, "force")) return;
+  if (event !== "install" || (yield* absentOf(context, infos)).length < infos.length)
+    throw fail("invalid operation: cannot use server-side apply and force replace together");
+}
 
 /** Applies a release to the cluster. `before` lists all its earlier revisions. */
 export function* applyRelease(
@@ -280,40 +321,33 @@ export function* applyRelease(
   before: readonly Release[],
 ): Task<Release> {
   const { flags } = context;
-  const { name } = release;
-  const deadline = deadlineOf(context);
-  const infos = yield* infosOf(context, readManifests(name, release.manifest));
-  // A rollback starts from the latest revision in any status, so it removes what a failed upgrade added.
-  const live = event === "upgrade" ? currentOf(before) : before.at(-1);
-  const old = live === undefined || live.info.status === "uninstalled" ? "" : live.manifest;
-  const had = yield* infosOf(context, readManifests(name, old));
-  const same = (a: (typeof infos)[number], b: (typeof infos)[number]): boolean =>
-    a.name === b.name && a.namespace === b.namespace && a.mapping.resource === b.mapping.resource;
-  const added = infos.filter((info) => !had.some((one) => same(one, info)));
-  const takes = flags.has("take-ownership") && flags.bool("take-ownership");
-  if (!takes && event !== "rollback")
-    yield* checkOwners(context, added, name, event === "install" ? "install" : "update");
+  const live = liveOf(before, event);
+  const { infos, dropped } = yield* planRelease(context, release, event, before);
   if (event === "install" && live?.info.status === "uninstalled")
     yield* keep(context, become(live, "superseded", "superseded by new release"));
-  const kept = event === "install" ? before : yield* pruneHistory(context, before);
+  // An upgrade passes `--history-max` and `--cleanup-on-fail` neither to its installation nor to its rollback.
+  const hasOwnFlags = event !== "install" && context.path.at(-1)?.name === event;
+  const kept = hasOwnFlags ? yield* pruneHistory(context, before) : before;
   yield* keep(context, release, true);
   const run = flags.bool("no-hooks") ? [] : hooks;
   let step: Step = "pre";
+  let toCleanUp: readonly Info[] = [];
   try {
-    yield* runHooks(context, run, `pre-${event}`, deadline);
+    yield* runHooks(context, run, `pre-${event}`);
     step = "apply";
-    yield* applyAll(context, infos, name, takes || FORCING.some((flag) => flags.bool(flag)));
-    yield* removeAll(
-      context,
-      had.filter((info) => !infos.some((one) => same(one, info))),
-    );
+    yield* refuseReplacing(context, infos, event);
+    if (hasOwnFlags && flags.bool("cleanup-on-fail")) toCleanUp = yield* absentOf(context, infos);
+    yield* applyAll(context, infos, release.name, flags.bool("force-conflicts"));
+    yield* removeAll(context, dropped);
+    if (event === "rollback") toCleanUp = [];
     step = "wait";
-    if (isWaiting(context) || isAtomic(context)) yield* waitForAll(context, infos, deadline);
+    if (isWaiting(context)) yield* waitForAll(context, infos);
     step = "post";
-    yield* runHooks(context, run, `post-${event}`, deadline);
+    yield* runHooks(context, run, `post-${event}`);
   } catch (e) {
     if (!(e instanceof Failure)) throw e;
-    if (flags.bool("cleanup-on-fail") && step !== "pre") yield* removeAll(context, added);
+    // The resource policy `keep` does not apply here.
+    for (const info of toCleanUp) yield* remove(context, info);
     if (event === "rollback" && step === "apply" && live !== undefined && kept.includes(live))
       yield* keep(context, become(live, "superseded"));
     throw yield* recordFailure(context, release, event, step, e);
@@ -321,7 +355,7 @@ export function* applyRelease(
   for (const one of kept)
     if (one.info.status === "deployed" || (event === "upgrade" && one === live))
       yield* keep(context, become(one, "superseded"));
-  const deployed = become(release, "deployed", flags.string("description") || done);
+  const deployed = become(release, "deployed", (event !== "rollback" && flags.string("description")) || done);
   yield* keep(context, deployed);
   return deployed;
 }

@@ -4,51 +4,69 @@ import { SECOND, type Task } from "../kit/kernel";
 import { fail, Failure, toYaml, waitForObject, type Command, type Context, type Flag } from "../kit/kubectl";
 import {
   applyRelease,
-  deadlineOf,
-  isAtomic,
-  isWaiting,
+  DEFAULT_CAPABILITIES,
   makeKinds,
   newRelease,
+  planRelease,
   releaseOf,
+  renderCommand,
   renderFor,
 } from "./actions";
-import { loadChart, nameOf, type Chart } from "./chart";
-import { count } from "./commands";
-import { fetchDependencies } from "./dependencies";
-import { OUTPUT_FLAG, REUSE_FLAGS, SKIP_KINDS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
+import type { Chart } from "./chart";
+import { chartAt, count } from "./commands";
+import {
+  checkFlags,
+  deadlineOf,
+  DRY_RUN,
+  dryRunOf,
+  isAtomic,
+  isWaiting,
+  OUTPUT_FLAG,
+  REUSE_FLAGS,
+  SKIP_KINDS,
+  SOURCE_FLAGS,
+  VALUE_FLAGS,
+} from "./flags";
 import { readHooks, readManifests, type Hook } from "./manifests";
 import { infosOf, removeAll, runHooks } from "./objects";
 import { become, checkName, currentOf, forget, historyOf, keep, releasesIn, type Release } from "./releases";
 import { ansic, formatOf, objectsText, printStatus, valuesText } from "./report";
-import { located } from "./repositories";
 import { readUserValues, overlay, type UserValues } from "./values";
 
 const TIMEOUT: Flag = { name: "timeout", type: "duration", default: "5m0s", help: "How long to wait." };
 const WAIT = { name: "wait", type: "string", default: "hookOnly", bare: "watcher" } as const;
 const CHANGE_FLAGS: readonly Flag[] = [
-  { name: "description", type: "string", help: "What the history says of it." },
-  { name: "dry-run", type: "string", bare: "client", help: "Only show what would be made." },
+  DRY_RUN,
   { name: "force-conflicts", type: "bool", help: "Take over fields that others have set." },
   { name: "no-hooks", type: "bool", help: "Without hooks." },
   TIMEOUT,
   { ...WAIT, help: "Until all pods are ready." },
-  { name: "cleanup-on-fail", type: "bool", help: "If it fails, remove the objects that it has added." },
   {
     name: "force-replace",
     type: "bool",
-    help: "Make objects what the chart says, whoever has set their fields.",
+    help: "Fails with server-side apply; see --force-conflicts.",
   },
   { name: "force", type: "bool", help: "The name that --force-replace had in Helm 3." },
-  { name: "history-max", type: "int", default: "10", help: "So many revisions are kept; 0: all." },
   { name: "wait-for-jobs", type: "bool", help: "With --wait: also until all Jobs are done." },
+];
+/** Flags for a release that has earlier revisions. */
+const REVISION_FLAGS: readonly Flag[] = [
+  { name: "cleanup-on-fail", type: "bool", help: "If it fails, remove the objects that it has created." },
+  { name: "history-max", type: "int", default: "10", help: "So many revisions are kept; 0: all." },
+  { name: "server-side", type: "string", default: "auto", help: "Only true and auto are simulated." },
 ];
 const CHART_FLAGS: readonly Flag[] = [
   ...CHANGE_FLAGS,
+  { name: "description", type: "string", help: "What the history says of it." },
   ...VALUE_FLAGS,
   ...SOURCE_FLAGS,
   OUTPUT_FLAG,
   { name: "create-namespace", type: "bool", help: "Make the namespace if there is none." },
-  { name: "dependency-update", type: "bool", help: "First fetch the charts that it depends on." },
+  {
+    name: "dependency-update",
+    type: "bool",
+    help: "First fetch the charts that it depends on, if one is missing.",
+  },
   { name: "rollback-on-failure", type: "bool", help: "Wait, and take back what fails." },
   { name: "atomic", type: "bool", help: "The name that --rollback-on-failure had in Helm 3." },
   {
@@ -57,13 +75,16 @@ const CHART_FLAGS: readonly Flag[] = [
     help: "Makes no difference: the server checks objects.",
   },
   { name: "hide-notes", type: "bool", help: "Without what the chart has to say." },
-  { name: "take-ownership", type: "bool", help: "Take over objects that are there already." },
+  {
+    name: "take-ownership",
+    type: "bool",
+    help: "Adopt objects that are there already, but not the fields that others have set.",
+  },
   SKIP_KINDS,
 ];
 
 function* chartOf(context: Context, path: string): Task<Chart> {
-  if (context.flags.bool("dependency-update")) yield* fetchDependencies(context, path);
-  const chart = loadChart(context.io, yield* located(context, path), context.flags.string("version"));
+  const chart = yield* chartAt(context, path);
   if (chart.metadata["type"] === "library") throw fail("library charts are not installable");
   return chart;
 }
@@ -98,14 +119,16 @@ function* named<T>(what: string, work: Task<T>): Task<T> {
   }
 }
 
-const isDry = ({ flags }: Context): boolean => !["", "none", "false"].includes(flags.string("dry-run"));
+const isDry = (context: Context): boolean => dryRunOf(context) !== "none";
 
 /** Prints the release status, plus manifests for a dry run, and both values and manifests with `--debug`. */
 function printDone(context: Context, release: Release): void {
-  const shown = isDry(context) ? become(release, release.info.status, "Dry run complete") : release;
+  const own = release.info.status === "pending-upgrade" ? context.flags.string("description") : "";
+  const shown = isDry(context) ? become(release, release.info.status, own || "Dry run complete") : release;
   const isDebug = context.flags.bool("debug");
   const more = (isDebug ? valuesText(release) : "") + (isDebug || isDry(context) ? objectsText(release) : "");
-  printStatus(context, context.flags.bool("hide-notes") ? withoutNotes(shown) : shown, more);
+  const hidesNotes = context.flags.bool("hide-notes") && formatOf(context) === "";
+  printStatus(context, hidesNotes ? withoutNotes(shown) : shown, more);
 }
 
 function* installRelease(
@@ -121,9 +144,20 @@ function* installRelease(
   const given = yield* readUserValues(context);
   if (!isDry(context) && !flags.bool("skip-crds")) yield* makeKinds(context, chart);
   const version = (last?.version ?? 0) + 1;
-  const rendered = yield* renderFor(context, chart, given, { name, namespace, version });
+  // Templates see revision 1 even where an earlier release is replaced.
+  const about = { name, namespace, version: 1 };
+  const offline = {
+    ...DEFAULT_CAPABILITIES,
+    process: context.io.process,
+    skipsSchemas: flags.bool("skip-schema-validation"),
+  };
+  const rendered =
+    dryRunOf(context) === "client"
+      ? renderCommand(context, chart, given, offline, about, "install")
+      : yield* renderFor(context, chart, given, about);
   const release = releaseOf(context, name, version, chart, given.values, rendered, "install");
   if (isDry(context)) {
+    if (dryRunOf(context) === "server") yield* planRelease(context, release, "install", before);
     printDone(context, release);
     return 0;
   }
@@ -153,37 +187,40 @@ export const install: Command = {
   examples: ["helm install shop ./shop --set replicaCount=2"],
   flags: [
     ...CHART_FLAGS,
+    { name: "server-side", type: "bool", default: "true", help: "Only true is simulated." },
     { name: "replace", type: "bool", help: "Also where one of this name was uninstalled." },
     { name: "generate-name", short: "g", type: "bool", help: "Make up a name." },
     { name: "name-template", type: "string", help: "The name, where it does not stand before the chart." },
   ],
   *run(context) {
-    const template = context.flags.string("name-template");
+    checkFlags(context);
     const words = count(context, 1, 2);
-    const [first = "", second] = template === "" ? words : [template, ...words];
-    const makesName = context.flags.bool("generate-name");
     return yield* named("INSTALLATION", begin());
     function* begin(): Task<number> {
-      if (second !== undefined && makesName) throw fail("cannot set --generate-name and also specify a name");
-      if (second !== undefined) {
-        const before = yield* releasesIn(context, context.namespace, first);
-        const status = before.at(-1)?.info.status;
-        const isReplaced = context.flags.bool("replace") && (status === "uninstalled" || status === "failed");
-        if (status !== undefined && !isReplaced && !isDry(context))
-          throw fail("release name check failed: cannot reuse a name that is still in use");
-        return yield* installRelease(context, first, second, isDry(context) ? [] : before);
-      }
-      if (!makesName) throw fail("must either provide a name or specify --generate-name");
-      const prefix = nameOf(loadChart(context.io, yield* located(context, first)));
-      return yield* installRelease(
-        context,
-        `${prefix}-${EPOCH_SECONDS + Math.floor(context.io.process.wallTime / SECOND)}`,
-        first,
-        [],
-      );
+      const name = releaseNameOf(context, words);
+      const before = isDry(context) ? [] : yield* releasesIn(context, context.namespace, name);
+      const status = before.at(-1)?.info.status;
+      const isReplaced = context.flags.bool("replace") && (status === "uninstalled" || status === "failed");
+      if (status !== undefined && !isReplaced)
+        throw fail("release name check failed: cannot reuse a name that is still in use");
+      return yield* installRelease(context, name, words.at(-1) ?? "", before);
     }
   },
 };
+
+function releaseNameOf({ flags, io }: Context, [first = "", second]: readonly string[]): string {
+  const template = flags.string("name-template");
+  const makesName = flags.bool("generate-name");
+  if (second !== undefined && (makesName || template !== ""))
+    throw fail(`cannot set --${makesName ? "generate-name" : "name-template"} and also specify a name`);
+  if (second !== undefined) return first;
+  if (template.includes("{{")) throw fail("actions in --name-template are not simulated in Kubarium");
+  if (template !== "") return template;
+  if (!makesName) throw fail("must either provide a name or specify --generate-name");
+  const base = first.split("/").findLast((part) => part !== "") ?? ".";
+  const prefix = base === "." ? "chart" : base.replace(/\..*/, "");
+  return `${prefix}-${EPOCH_SECONDS + Math.floor(io.process.wallTime / SECOND)}`;
+}
 
 export const upgrade: Command = {
   name: "upgrade",
@@ -193,14 +230,16 @@ export const upgrade: Command = {
   flags: [
     ...CHART_FLAGS,
     { name: "install", short: "i", type: "bool", help: "Install it if there is none." },
+    ...REVISION_FLAGS,
     ...REUSE_FLAGS,
   ],
   *run(context) {
+    checkFlags(context);
     const [name = "", path = ""] = count(context, 2);
     const before = yield* releasesIn(context, context.namespace, name);
     const isGone = before.length === 0 || before.at(-1)?.info.status === "uninstalled";
     if (isGone && context.flags.bool("install")) {
-      context.out(`Release "${name}" does not exist. Installing it now.\n`);
+      if (formatOf(context) === "") context.out(`Release "${name}" does not exist. Installing it now.\n`);
       return yield* installRelease(context, name, path, before);
     }
     return yield* named("UPGRADE", upgradeRelease(context, name, path, before));
@@ -227,8 +266,8 @@ function* upgradeRelease(
   const rendered = yield* renderFor(context, chart, given, about, "upgrade");
   const release = releaseOf(context, name, version, chart, given.values, rendered, "upgrade", before[0]);
   if (isDry(context)) {
-    printDone(context, release);
-    return 0;
+    yield* planRelease(context, release, "upgrade", before);
+    return printUpgraded(context, release);
   }
   const work = applyRelease(context, release, rendered.hooks, "upgrade", "Upgrade complete", before);
   const good = before.findLast(({ info }) => ["deployed", "superseded"].includes(info.status));
@@ -238,10 +277,21 @@ function* upgradeRelease(
         "unable to find a previously successful release when attempting to rollback. " +
           `original upgrade error: ${message}`,
       );
-    yield* rollBack(context, good, all);
+    try {
+      yield* rollBack(context, good, all);
+    } catch (e) {
+      if (!(e instanceof Failure)) throw e;
+      throw fail(
+        `an error occurred while rolling back the release. original upgrade error: ${message}: ${e.message}`,
+      );
+    }
   });
-  if (formatOf(context) === "") context.out(`Release "${name}" has been upgraded. Happy Helming!\n`);
-  printDone(context, done);
+  return printUpgraded(context, done);
+}
+
+function printUpgraded(context: Context, release: Release): number {
+  if (formatOf(context) === "") context.out(`Release "${release.name}" has been upgraded. Happy Helming!\n`);
+  printDone(context, release);
   return 0;
 }
 
@@ -284,8 +334,9 @@ export const rollback: Command = {
   name: "rollback",
   summary: "Makes a release what it was",
   usage: "rollback <RELEASE> [REVISION]",
-  flags: CHANGE_FLAGS,
+  flags: [...CHANGE_FLAGS, ...REVISION_FLAGS],
   *run(context) {
+    checkFlags(context);
     const [name = "", revision = "0"] = count(context, 1, 2);
     if (!/^\d+$/.test(revision))
       throw fail(
@@ -316,12 +367,13 @@ export const uninstall: Command = {
     TIMEOUT,
   ],
   *run(context) {
+    checkFlags(context);
     for (const name of count(context, 1, Number.POSITIVE_INFINITY)) {
       const all = yield* releasesIn(context, context.namespace, name);
       const last = all.at(-1);
-      if (last === undefined && context.flags.bool("ignore-not-found")) continue;
-      if (last === undefined) throw fail(`uninstall: Release not loaded: ${name}: release: not found`);
-      if (!context.flags.bool("dry-run"))
+      if (last === undefined && !context.flags.bool("ignore-not-found"))
+        throw fail(`uninstall: Release not loaded: ${name}: release: not found`);
+      if (last !== undefined && !context.flags.bool("dry-run"))
         yield* uninstallRelease(context, last, all, context.flags.bool("keep-history"));
       context.out(`release "${name}" uninstalled\n`);
     }
@@ -340,7 +392,7 @@ function* uninstallRelease(
     throw fail(`the release named "${last.name}" is already deleted`);
   if (last.info.status !== "uninstalled") {
     const hooks = flags.bool("no-hooks") ? [] : readHooks(last.hooks);
-    yield* runHooks(context, hooks, "pre-delete", deadlineOf(context));
+    yield* runHooks(context, hooks, "pre-delete");
     yield* keep(context, become(last, "uninstalling", "Deletion in progress (or silently failed)"));
     const infos = yield* infosOf(context, readManifests(last.name, last.manifest));
     const kept = yield* removeAll(context, infos);
@@ -350,7 +402,7 @@ function* uninstallRelease(
       const names = kept.map(({ mapping, name }) => `[${mapping.kind}] ${name}\n`).join("");
       context.err(`These resources were kept due to the resource policy:\n${names}\n`);
     }
-    yield* runHooks(context, hooks, "post-delete", deadlineOf(context));
+    yield* runHooks(context, hooks, "post-delete");
   }
   if (!keepsHistory) {
     for (const release of all) yield* forget(context, release);
@@ -387,7 +439,7 @@ export const test: Command = {
     let [text, logs] = ["", ""];
     for (const hook of readHooks(release.hooks).filter(({ events }) => events.includes("test"))) {
       try {
-        if (failure === undefined) yield* runHooks(context, [hook], "test", deadlineOf(context));
+        if (failure === undefined) yield* runHooks(context, [hook], "test");
       } catch (e) {
         if (!(e instanceof Failure)) throw e;
         failure = e;

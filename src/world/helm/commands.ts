@@ -1,12 +1,29 @@
 /** Helm commands that work on local charts or read release information. */
 import type { Task } from "../kit/kernel";
-import { fail, resolvePath, toYaml, type Command, type Context, type Flag } from "../kit/kubectl";
+import {
+  fail,
+  resolvePath,
+  TemplateError,
+  toYaml,
+  type Command,
+  type Context,
+  type Flag,
+} from "../kit/kubectl";
 import { compareText, compileExpression, ExpressionError, type Expression } from "../kit/shared";
-import { DEFAULT_CAPABILITIES, renderCommand, renderFor } from "./actions";
-import { chartFolder, loadChart } from "./chart";
+import { DEFAULT_CAPABILITIES, missingIn, renderCommand, renderFor } from "./actions";
+import { chartFolder, loadChart, type Chart } from "./chart";
 import { fetchDependencies } from "./dependencies";
-import { KUBE_VERSION, OUTPUT_FLAG, SKIP_KINDS, SOURCE_FLAGS, VALUE_FLAGS } from "./flags";
-import { textOf } from "./functions/text";
+import {
+  checkFlags,
+  DRY_RUN,
+  dryRunOf,
+  KUBE_VERSION,
+  OUTPUT_FLAG,
+  SKIP_KINDS,
+  SOURCE_FLAGS,
+  VALUE_FLAGS,
+} from "./flags";
+import { glob, textOf } from "./functions/text";
 import { manifestText, readHooks, type Manifest } from "./manifests";
 import { findRelease, historyOf, releasesIn, type Release } from "./releases";
 import {
@@ -60,12 +77,26 @@ export const create: Command = {
   },
 };
 
+/** Loads the chart of a command. `--dependency-update` fetches its dependencies only if one is missing. */
+export function* chartAt(context: Context, path: string): Task<Chart> {
+  const { io, flags } = context;
+  const place = yield* located(context, path);
+  const chart = loadChart(io, place, flags.string("version"));
+  if (!flags.bool("dependency-update") || missingIn(chart).length === 0) return chart;
+  yield* fetchDependencies(context, path);
+  return loadChart(io, place, flags.string("version"));
+}
+
 /** Builds the cluster capabilities from flags. */
 export function capabilitiesFromFlags({ flags }: Context): typeof DEFAULT_CAPABILITIES {
-  const version = flags
-    .string("kube-version")
-    .replace(/^v?(?=.)/, "v")
-    .replace(/^v\d+\.\d+$/, "$&.0");
+  const given = flags.string("kube-version");
+  if (given !== "" && !/^v?\d+\.\d/.test(given)) {
+    const why = /^v?\d/.test(given)
+      ? `illegal version string "${given}"`
+      : `could not parse "${given}" as version`;
+    throw fail(`invalid kube version '${given}': ${why}`);
+  }
+  const version = given.replace(/^v?(?=.)/, "v");
   return {
     version: version || DEFAULT_CAPABILITIES.version,
     serves: (api) =>
@@ -76,9 +107,22 @@ export function capabilitiesFromFlags({ flags }: Context): typeof DEFAULT_CAPABI
 }
 
 /** Helm splits its whole output again to select from it, so only the last document keeps its trailing white space. */
-function selectedText(whole: string, shown: readonly Manifest[], includesLast: boolean): string {
-  const text = manifestText(shown.map((one) => ({ ...one, text: one.text.trimEnd() })));
-  return includesLast ? `${text.trimEnd()}${whole.slice(whole.trimEnd().length)}\n` : text;
+function selectedText(whole: string, shown: readonly Manifest[], last: Manifest | undefined): string {
+  const end = whole.slice(whole.trimEnd().length);
+  return manifestText(shown.map((one) => ({ ...one, text: one.text.trimEnd() + (one === last ? end : "") })));
+}
+
+/** The documents whose path inside the chart matches a pattern of `--show-only`. */
+function matching(all: readonly Manifest[], pattern: string): readonly Manifest[] {
+  try {
+    const expression = glob(pattern.replaceAll(/\*+/g, "*"));
+    const found = all.filter(({ path }) => expression.test(path.slice(path.indexOf("/") + 1)));
+    if (found.length > 0) return found;
+  } catch (e) {
+    // Helm takes an invalid pattern for one that matches nothing.
+    if (!(e instanceof TemplateError)) throw e;
+  }
+  throw fail(`could not find template ${pattern} in chart`);
 }
 
 export const template: Command = {
@@ -99,22 +143,22 @@ export const template: Command = {
     { name: "output-dir", type: "string", help: "Write a file for each template into this folder." },
     { name: "skip-tests", type: "bool", help: "Without the chart's tests." },
     { name: "create-namespace", type: "bool", help: "Makes no difference: no cluster is asked." },
-    { name: "dry-run", type: "string", bare: "client", help: "server: ask the cluster what charts look up." },
-    { name: "validate", type: "bool", help: "The same." },
+    DRY_RUN,
+    { name: "validate", type: "bool", help: "The same as --dry-run=server." },
     KUBE_VERSION,
     { name: "api-versions", short: "a", type: "strings", help: "What they are told that it serves, too." },
     { name: "is-upgrade", type: "bool", help: "Tell them that this is an upgrade." },
-    { name: "dependency-update", type: "bool", help: "First fetch the charts that it depends on." },
+    {
+      name: "dependency-update",
+      type: "bool",
+      help: "First fetch the charts that it depends on, if one is missing.",
+    },
     SKIP_KINDS,
   ],
   *run(context) {
     const args = count(context, 1, 2);
-    if (context.flags.bool("dependency-update")) yield* fetchDependencies(context, args.at(-1) ?? "");
-    const chart = loadChart(
-      context.io,
-      yield* located(context, args.at(-1) ?? ""),
-      context.flags.string("version"),
-    );
+    checkFlags(context);
+    const chart = yield* chartAt(context, args.at(-1) ?? "");
     const release = {
       name: args.length === 2 ? (args[0] ?? "") : "release-name",
       namespace: context.namespace,
@@ -129,20 +173,16 @@ export const template: Command = {
       ...(process.host.kind === "workstation" && { process }),
     };
     const { manifests, hooks } =
-      context.flags.bool("validate") || context.flags.string("dry-run") === "server"
+      context.flags.bool("validate") || dryRunOf(context) === "server"
         ? yield* renderFor(context, chart, values, release, event)
         : renderCommand(context, chart, values, offline, release, event);
-    const kinds = context.flags.bool("include-crds") && !context.flags.bool("skip-crds") ? chart.kinds : [];
+    const kinds = context.flags.bool("include-crds") ? chart.kinds : [];
     const wanted = hooks.filter(
       ({ events }) => !context.flags.bool("skip-tests") || !events.includes("test"),
     );
     const all = [...manifests, ...(context.flags.bool("no-hooks") ? [] : wanted)];
     const only = context.flags.strings("show-only");
-    for (const one of only)
-      if (!all.some(({ path }) => path.endsWith(`/${one}`)))
-        throw fail(`could not find template ${one} in chart`);
-    const shown =
-      only.length === 0 ? all : all.filter(({ path }) => only.some((one) => path.endsWith(`/${one}`)));
+    const shown = only.length === 0 ? all : only.flatMap((pattern) => matching(all, pattern));
     const folder = context.flags.string("output-dir");
     for (const path of folder === "" ? [] : new Set(shown.map((one) => one.path))) {
       const text = manifestText(shown.filter((one) => one.path === path));
@@ -151,8 +191,7 @@ export const template: Command = {
     }
     const crds = kinds.map(({ name, text }) => `---\n# Source: ${name}\n${text.trim()}\n`).join("");
     const whole = `${(crds + manifestText(manifests)).trim()}\n${manifestText(all.slice(manifests.length))}`;
-    if (folder === "")
-      context.out(only.length === 0 ? whole : selectedText(whole, shown, shown.at(-1) === all.at(-1)));
+    if (folder === "") context.out(only.length === 0 ? whole : selectedText(whole, shown, all.at(-1)));
     return 0;
   },
 };

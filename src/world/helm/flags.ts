@@ -1,5 +1,6 @@
-/** Flags shared by several Helm commands. */
-import type { Flag } from "../kit/kubectl";
+/** Flags shared by several Helm commands, and their meaning. */
+import type { Micros } from "../kit/kernel";
+import { fail, goQuote, type Context, type Flag } from "../kit/kubectl";
 
 export const VALUE_FLAGS: readonly Flag[] = [
   {
@@ -47,3 +48,86 @@ export const SKIP_KINDS: Flag = {
   type: "bool",
   help: "Without the kinds that lie in crds/.",
 };
+export const DRY_RUN: Flag = {
+  name: "dry-run",
+  type: "string",
+  bare: "unset",
+  help: "Only show what would be made; server: also ask the cluster what charts look up.",
+};
+
+/** False also if the command has no such flag. */
+export const isOn = ({ flags }: Context, name: string): boolean => flags.has(name) && flags.bool(name);
+
+/** Whether to roll back on failure. */
+export const isAtomic = (context: Context): boolean =>
+  isOn(context, "rollback-on-failure") || isOn(context, "atomic");
+
+/** Whether `--wait` is enabled, with or without a strategy, or implied. */
+export const isWaiting = (context: Context): boolean =>
+  isAtomic(context) || !["false", "hookOnly"].includes(context.flags.string("wait"));
+
+/** `--timeout` applies to each wait separately. */
+export const deadlineOf = ({ io, flags }: Context): Micros => io.process.now + flags.duration("timeout");
+
+const TRUE = ["1", "t", "T", "true", "TRUE", "True"];
+const FALSE = ["0", "f", "F", "false", "FALSE", "False"];
+
+export function dryRunOf({ flags }: Context): "none" | "client" | "server" {
+  const value = flags.string("dry-run");
+  return value === "server" ? value : ["unset", "client", ...TRUE].includes(value) ? "client" : "none";
+}
+
+const REPLACED: ReadonlyMap<string, string> = new Map([
+  ["atomic", "--rollback-on-failure"],
+  ["force", "--force-replace"],
+  ["validate", "'--dry-run=server'"],
+]);
+const EXCLUSIVE = [
+  ["force", "force-conflicts"],
+  ["force-replace", "force-conflicts"],
+  ["validate", "dry-run"],
+] as const;
+
+const warn = (context: Context, text: string): void => context.err(`level=WARN msg=${goQuote(text)}\n`);
+
+/** Warns of deprecated flags, and refuses invalid ones, for the commands that render or change a release. */
+export function checkFlags(context: Context): void {
+  const { flags } = context;
+  for (const [name, instead] of REPLACED)
+    if (flags.changed(name)) context.err(`Flag --${name} has been deprecated, use ${instead} instead\n`);
+  if (flags.changed("wait")) checkWait(context, flags.string("wait"));
+  for (const group of EXCLUSIVE)
+    if (group.every((name) => flags.changed(name)))
+      throw fail(
+        `if any flags in the group [${group.join(" ")}] are set none of the others can be; ` +
+          `[${group.toSorted().join(" ")}] were all set`,
+      );
+  if (flags.changed("dry-run") && flags.known.includes(DRY_RUN))
+    checkDryRun(context, flags.string("dry-run"));
+  if (flags.changed("server-side") && !["true", "auto"].includes(flags.string("server-side")))
+    throw fail("only --server-side=true works here: client-side apply is not simulated in Kubarium");
+}
+
+function checkWait(context: Context, value: string): void {
+  if (value === "true" || value === "false") {
+    const instead = value === "true" ? "watcher" : "hookOnly";
+    warn(context, `--wait=${value} is deprecated (boolean value) and can be replaced with --wait=${instead}`);
+  } else if (!["watcher", "hookOnly", "legacy"].includes(value))
+    throw fail(
+      `invalid argument ${goQuote(value)} for "--wait" flag: invalid wait input ${goQuote(value)}. ` +
+        "Valid inputs are watcher, hookOnly, and legacy",
+    );
+}
+
+function checkDryRun(context: Context, value: string): void {
+  const isBoolean = TRUE.includes(value) || FALSE.includes(value);
+  const invalid = `invalid dry-run value (${goQuote(value)}). Must be`;
+  if (!isBoolean && !["unset", "none", "client", "server"].includes(value))
+    throw fail(`${invalid} "none", "server", or "client"`);
+  const meaning = dryRunOf(context);
+  if (meaning === "none" && context.path.at(-1)?.name === "template")
+    throw fail(`${invalid} "server" or "client"`);
+  const instead = `be replaced with '--dry-run=${meaning}'`;
+  if (isBoolean) warn(context, `boolean '--dry-run=${value}' flag is deprecated and must ${instead}`);
+  else if (value === "unset") warn(context, `--dry-run is deprecated and should ${instead}`);
+}

@@ -1,5 +1,5 @@
 /** Creates, updates, deletes and waits for a release's objects, and runs its hooks. */
-import type { Micros, Task } from "../kit/kernel";
+import type { Task } from "../kit/kernel";
 import {
   fail,
   Failure,
@@ -12,7 +12,8 @@ import {
   type Info,
   type Rolling,
 } from "../kit/kubectl";
-import { isRecord } from "../kit/shared";
+import { isRecord, textIn } from "../kit/shared";
+import { deadlineOf } from "./flags";
 import type { Hook, Manifest } from "./manifests";
 
 const APPLY = "application/apply-patch+yaml";
@@ -107,7 +108,7 @@ export function* removeAll(context: Context, infos: readonly Info[]): Task<reado
   return kept;
 }
 
-function* remove(context: Context, { mapping, namespace, name }: Info): Task {
+export function* remove(context: Context, { mapping, namespace, name }: Info): Task {
   const body = { propagationPolicy: "Background" };
   const gone = yield* context.rest.attempt("DELETE", pathOf(mapping, namespace, name), { body });
   if (gone instanceof Failure && gone.status?.reason !== "NotFound") throw gone;
@@ -134,8 +135,17 @@ function isOver(kind: string, name: string, object: AnyObject | undefined): bool
 
 const isThere = (object: AnyObject | undefined): object is Rolling => object !== undefined;
 
-export function* waitForAll(context: Context, infos: readonly Info[], deadline: Micros): Task {
+/** When `--wait` takes an object without a rollout for ready. */
+const READY: ReadonlyMap<string, (object: AnyObject | undefined) => boolean> = new Map([
+  ["Pod", (pod) => holds(pod, "Ready") || ["Succeeded", "Failed"].includes(textIn(statusOf(pod), "phase"))],
+  ["PersistentVolumeClaim", (claim) => statusOf(claim)["phase"] === "Bound"],
+]);
+
+export function* waitForAll(context: Context, infos: readonly Info[]): Task {
+  const deadline = deadlineOf(context);
   for (const info of infos) {
+    const isReady = READY.get(info.mapping.kind);
+    if (isReady !== undefined) yield* waitForObject(context, info, deadline, isReady);
     const kind = rolledOutKind(info);
     if (info.mapping.kind === "Job" && context.flags.bool("wait-for-jobs"))
       yield* waitForObject(context, info, deadline, (object) => isOver("Job", info.name, object));
@@ -147,24 +157,21 @@ export function* waitForAll(context: Context, infos: readonly Info[], deadline: 
 }
 
 /** Runs an event's hooks sequentially. @throws Failure if one fails */
-export function* runHooks(
-  context: Context,
-  hooks: readonly Hook[],
-  event: string,
-  deadline: Micros,
-): Task<readonly Hook[]> {
+export function* runHooks(context: Context, hooks: readonly Hook[], event: string): Task<readonly Hook[]> {
   const due = hooks.filter(({ events }) => events.includes(event)).sort((a, b) => a.weight - b.weight);
   for (const hook of due) {
     const [info] = yield* infosOf(context, [hook]);
     if (info === undefined) continue;
     if (hook.goes.includes("before-hook-creation")) {
       yield* remove(context, info);
-      yield* waitForObject(context, info, deadline, (object) => object === undefined);
+      yield* waitForObject(context, info, deadlineOf(context), (object) => object === undefined);
     }
     const path = pathOf(info.mapping, info.namespace);
     yield* context.rest.call("POST", path, { body: hook.object, query: { fieldManager: "helm" } });
     try {
-      yield* waitForObject(context, info, deadline, (object) => isOver(info.mapping.kind, info.name, object));
+      yield* waitForObject(context, info, deadlineOf(context), (object) =>
+        isOver(info.mapping.kind, info.name, object),
+      );
     } catch (e) {
       if (e instanceof Failure && hook.goes.includes("hook-failed")) yield* remove(context, info);
       throw e;
