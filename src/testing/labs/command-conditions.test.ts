@@ -76,6 +76,15 @@ it("binds no error to a name, and does not compare two missing values", async ()
   expect(await same(EMPTY)).toContain(MISSING);
 });
 
+it("does not read standard error because a named value has an error's words", async () => {
+  const steps = [
+    "$ kubectl create configmap page --from-literal=text='Warning: hot tea'",
+    "let text be kubectl get configmap page -o jsonpath={.data.text}",
+    expectation('kubectl get pods && kubectl get configmap page -o jsonpath={.data.text} is "{text}"'),
+  ];
+  expect(await messageFor(...steps)).toBe("");
+});
+
 it("names the line of a stored lab's condition that is too long, and never meets it", async () => {
   const row = expectation(`kubectl get pods does not print ${"x".repeat(1000)}`);
   const { lab } = readLab(`${HEAD}## Task\nid: a\n~~~test\n${row}\n~~~\n`);

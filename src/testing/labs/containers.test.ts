@@ -24,12 +24,32 @@ const db = (container: Fields): string =>
     ...container,
   });
 
+const HELPER = { name: "helper", image: "busybox:1.36", command: ["sleep", "infinity"] };
+/** kubectl chooses the first container by itself, and says so on standard error. */
+const afterHelpers = (name: string, container: Fields, helper: Fields = {}): string =>
+  pod(
+    name,
+    {},
+    {
+      initContainers: [{ ...HELPER, name: "greet", command: ["echo", "starting"] }],
+      containers: [
+        { ...HELPER, ...helper },
+        { name: "main", ...container },
+      ],
+    },
+  );
+
 describeLab(await loadLab("containers"), {
   pod: {
     right: { "the image's full name": web({ image: "docker.io/library/nginx:1.27" }) },
     wrong: {
       "a mistyped image": [web({ image: "ngnix:1.27" }), "ngnix", "Failed to pull"],
       "no tag": [web({ image: "nginx" }), "with the tag 1.27", /Image: +nginx\n/],
+      "a tag that only begins with 1.27": [
+        web({ image: "nginx:1.27-alpine" }),
+        "with the tag 1.27",
+        "alpine",
+      ],
       "the hint's image": [web({ image: "httpd:2.4" }), "welcome page", "httpd:2.4"],
       "the name on the container": [pod("shop", { name: "web", image: "nginx:1.27" }), "named web", "shop"],
     },
@@ -37,7 +57,18 @@ describeLab(await loadLab("containers"), {
   port: {
     right: { "a named port": cache({ ports: [{ name: "redis", containerPort: 6379, protocol: "TCP" }] }) },
     wrong: {
-      "the hint's port": [cache({ ports: [{ containerPort: 80 }] }), "PORT 80", "80"],
+      "a longer number": [cache({ ports: [{ containerPort: 16_379 }] }), "got: 16379/TCP", "16379"],
+      "the hint's port": [cache({ ports: [{ containerPort: 80 }] }), "got: 80/TCP", "80"],
+      UDP: [cache({ ports: [{ containerPort: 6379, protocol: "UDP" }] }), "got: 6379/UDP", "UDP"],
+      "the port on an init container": [
+        pod(
+          "cache",
+          { image: "redis:7" },
+          { initContainers: [{ ...HELPER, command: ["true"], ports: [{ containerPort: 6379 }] }] },
+        ),
+        "no port on main",
+        "no port",
+      ],
       "no port": [cache({ ports: [] }), "containerPort 6379", lacks("6379")],
       "the first task's image": [cache({ image: "nginx:1.27" }), "accepts a connection", "nginx:1.27"],
     },
@@ -56,15 +87,30 @@ describeLab(await loadLab("containers"), {
     },
   },
   limit: {
-    right: { "the limit in bytes": web(limit("67108864")) },
+    right: {
+      "other containers before it": afterHelpers("web", { image: "nginx:1.27", ...limit("64Mi") }),
+      "the limit in bytes": web(limit("67108864")),
+    },
     wrong: {
       "a request": [web({ resources: { requests: { memory: "64Mi" } } }), "limit of 64Mi", lacks("Limits")],
+      "the limit on another container": [
+        afterHelpers("web", { image: "nginx:1.27" }, limit("64Mi")),
+        "no limit on web",
+        "helper",
+      ],
       megabytes: [web(limit("64M")), "limit of 64Mi", "64M\n"],
       "thousandths of a byte": [web(limit("64m")), "Its container runs", "64m"],
     },
   },
   repair: {
-    right: { "a smaller limit, and a port": db({ ports: [{ containerPort: 5432 }] }) },
+    right: {
+      "a smaller limit, and a port": db({ ports: [{ containerPort: 5432 }] }),
+      "other containers before it": afterHelpers("db", {
+        image: "postgres:17",
+        ...variable("POSTGRES_PASSWORD", "tea-time"),
+        ...limit("128Mi"),
+      }),
+    },
     wrong: {
       "the wrong variable": [db(variable("PASSWORD", "tea-time")), "keeps running", "POSTGRES_PASSWORD"],
       "the wrong tag": [db({ image: "postgres:71" }), "postgres:71", "not found"],

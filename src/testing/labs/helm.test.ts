@@ -107,6 +107,13 @@ describeLab(lab, {
   },
   values: {
     right: {
+      "a second container": chart(
+        replace(
+          "deployment",
+          "      volumes:",
+          '        - { name: log, image: "busybox:1.36", command: [sleep, infinity] }\n      volumes:',
+        ),
+      ),
       "an image from printf": chart(
         replace(
           "deployment",
@@ -174,6 +181,11 @@ describeLab(lab, {
         ),
         "With an empty contact",
       ],
+      "quotes inside the file": [
+        chart(replace("configmap", "contact.txt: ", "contact.txt: |\n    ")),
+        "nothing but the address",
+        "Mounts",
+      ],
       "another file name": [
         chart(replace("configmap", "contact.txt", "contact")),
         "status 404",
@@ -213,6 +225,11 @@ describeLab(lab, {
         "Within 30 s of an upgrade",
         lacks("sum:"),
       ],
+      "a message after the old text": [
+        chart(replace("configmap", ".Values.message", 'print "Fresh tea " .Values.message')),
+        "nothing but that text",
+        "Mounts",
+      ],
       "a message without quotes": [
         chart(replace("configmap", ".Values.message | quote", ".Values.message")),
         /YAML parse error.*templates\/configmap.yaml, line 6: Helm stops at this line/,
@@ -237,6 +254,7 @@ describeLab(lab, {
     },
   },
   password: {
+    alsoInCi: "a password that follows from the time",
     right: {
       "a Secret that only the installation creates": chart(secret(RANDOM, "{ helm.sh/hook: pre-install }")),
       "dig with a default": chart(
@@ -267,6 +285,10 @@ describeLab(lab, {
       "a password that follows from the name": [
         chart(secret("stringData:\n  password: {{ .Release.Name | sha256sum }}")),
         "differs from the first one",
+      ],
+      "a password that follows from the time": [
+        chart(replace("secret", "randAlphaNum 24", "print .Release.Namespace now | sha256sum")),
+        "The password is random",
       ],
       "a short password": [chart(replace("secret", "24", "8")), "The value has 8 characters"],
       "another variable": [

@@ -93,10 +93,11 @@ function outputInReplay({ session = "" }: RunResult, command: string): string {
 
 /**
  * CI runs the lab's whole solution and each task's first near miss, on the first seed. For the first two tasks and the
- * last, it also runs that near miss's command.
+ * last, it also runs that near miss's command, and for the last but one a solution in another style.
  */
 export function describeLab(lab: Lab, cases: Readonly<Record<string, TaskCases>>): void {
   const replayed = new Set([0, 1, -1].map((at) => lab.tasks.at(at)?.id));
+  const restyled = lab.tasks.at(-2)?.id;
   describe.each(lab.tasks.map(({ id }) => id))("%s", (id) => {
     const { right = {}, wrong = {}, alsoInCi } = cases[id] ?? {};
     it("has a second solution and three near misses", () => {
@@ -113,10 +114,14 @@ export function describeLab(lab: Lab, cases: Readonly<Record<string, TaskCases>>
       it(`passes the lab's solution, seed ${seed}`, soakUnless(seed === 1), async () => {
         expect(await messageOf(lab, id, solutionOf(lab), seed)).toBe("");
       });
-      for (const [name, manifests] of Object.entries(right))
-        it(`passes ${name}, seed ${seed}`, soakUnless(false), async () => {
-          expect(await messageOf(lab, id, manifests, seed)).toBe("");
-        });
+      for (const [index, [name, manifests]] of Object.entries(right).entries())
+        it(
+          `passes ${name}, seed ${seed}`,
+          soakUnless(seed === 1 && index === 0 && id === restyled),
+          async () => {
+            expect(await messageOf(lab, id, manifests, seed)).toBe("");
+          },
+        );
     }
     for (const [index, [name, [manifests, message, evidence]]] of Object.entries(wrong).entries()) {
       // The first seed's run serves two cases.

@@ -172,7 +172,12 @@ describeLab(await loadLab("security"), {
     },
   },
   files: {
+    alsoInCi: "a directory of programs behind dots",
     right: {
+      "scratch space whose path passes through /usr": withVolume(
+        { emptyDir: {} },
+        { mountPath: "/usr/../work" },
+      ),
       "the plain image with a configuration": PLAIN_NGINX,
       "a copy that is mounted read-only": copied(READ_ONLY_COPY),
       "a sidecar with scratch space": withSidecar({ volumeMounts: [at("tmp", "/library")] }),
@@ -222,6 +227,11 @@ describeLab(await loadLab("security"), {
         withVolume({ emptyDir: {} }, { mountPath: "/usr/local/bin" }),
         "container server: /usr/local/bin",
         "/usr/local/bin from more (rw)",
+      ],
+      "a directory of programs behind dots": [
+        withVolume({ emptyDir: {} }, { mountPath: "/tmp/../usr/local/bin" }),
+        "container server: /tmp/../usr/local/bin",
+        "from more (rw)",
       ],
       "no scratch space": [
         withServer({ volumeMounts: [PAGE] }),

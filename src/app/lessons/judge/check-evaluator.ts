@@ -2,6 +2,7 @@
  * Evaluates a step's checks over successive scenes. Its state is only timestamps, so a rewind can discard later
  * observations.
  */
+import { originOf, parseImageReference } from "../../../shared/kubernetes/image-reference";
 import type { Scene } from "../../worker/protocol/protocol";
 import type { Comparison, Condition, Value } from "../format/condition";
 import type { Wait } from "../format/lesson";
@@ -113,6 +114,16 @@ const COMPARE: Readonly<Record<Comparison, (a: Present, b: Present) => boolean>>
 const isQuantity = (value: Value): boolean =>
   value.kind === "read" && value.subjects.some((one) => propertyTypeOf(one, value.property) === "quantity");
 
+function imageKey(name: string): string {
+  const reference = parseImageReference(name);
+  return reference ? `${originOf(reference.repository)}:${reference.tag}` : name;
+}
+
+/** Whether one of the listed images is the wanted one. Its name may add a registry or a digest to the wanted name. */
+const hasImage = (images: string, wanted: string): boolean =>
+  images === wanted ||
+  images.split(", ").some((one) => one.includes(wanted) && imageKey(one) === imageKey(wanted));
+
 /** For these properties, the empty text is a value: a list without items. */
 const LISTS: ReadonlySet<string> = new Set(
   "taints workloads rights copiedTo hops services pods typed terminal ran ranInTerminal printed".split(" "),
@@ -141,8 +152,11 @@ export function holds(condition: Condition, context: CheckContext): boolean {
   if (isUnset(a, left) && !["is", "has", "prints", "does not print", "fails with"].includes(comparison))
     return false;
   if (b === "" && !isLiteral && (comparison === "has" || comparison === "prints")) return false;
+  const isEquality = comparison === "is" || comparison === "is not";
+  if (isEquality && left.kind === "read" && left.property === "image")
+    return hasImage(String(a), String(b)) === (comparison === "is");
   // `0.1` is `100m`.
-  const isByAmount = (comparison === "is" || comparison === "is not") && isQuantity(left);
+  const isByAmount = isEquality && isQuantity(left);
   return isByAmount ? COMPARE[comparison](amountOf(a), amountOf(b)) : COMPARE[comparison](a, b);
 }
 

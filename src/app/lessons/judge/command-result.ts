@@ -76,8 +76,10 @@ export function comparedOutput(
 ): string | undefined {
   const isFailure = hasFailed(line, result);
   if (comparison === "fails with") return isFailure ? result.printed.trim() : undefined;
-  const text = right.kind === "plain" ? fill(String(right.value)) : "";
-  const readsErrors = namesError(text, line);
+  const written = right.kind === "plain" ? String(right.value) : "";
+  const text = fill(written);
+  // A placeholder may hold a student's text, which asks for no error, whatever its words.
+  const readsErrors = namesError(written.replaceAll(/\{\w+\}/g, "{}"), line) && !line.includes(text);
   const asksForIt = text === "" ? SILENCED.test(line) : readsErrors || seeksInError(text, line);
   const acceptsFailure = asksForIt && right.kind === "plain" && ["prints", "has", "is"].includes(comparison);
   if (isFailure && !acceptsFailure) return undefined;

@@ -1,6 +1,7 @@
 import type { Container, Pod, Volume } from "../../../api/types";
 import type { EnvVar, Mount } from "../../runtime/cri/types";
 import { compareText } from "../../../../shared/text/compare";
+import { resolvePath } from "../../../../shared/text/path";
 import { err, ok, type Result } from "../../../../shared/result";
 import { expand, valuesOf } from "../containers/expansion";
 import type { LastingVolumes } from "./lasting-volumes";
@@ -76,7 +77,7 @@ export function containerMounts(
       part = expanded.value;
     }
     const mount: Mount = {
-      containerPath: mountPath,
+      containerPath: resolvePath("/", mountPath),
       hostPath,
       readOnly: readOnly === true || place?.readOnly === true || isContent(volume) || image !== undefined,
       ...(image === undefined ? {} : { image }),
