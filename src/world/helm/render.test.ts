@@ -114,6 +114,8 @@ describe("chart templates", () => {
       '{{ (.Values.nothing).here }}{{ (semver "1.20.3-rc.1").Minor }} {{ dateInZone "06-01" now "UTC" }}',
       "20 26-01",
     ],
+    ['{{ trunc 4 "Größe" }} {{ upper "Größe" }} {{ trunc 3 "Größe" | quote }}', 'Grö GRÖßE "Gr\\xc3"'],
+    ['{{ indent 1001 "" | len }}', "1001"],
     ['{{ printf "%#v" .Values.p }}', "80"],
     ["{{ with $x := .Values.m }}{{ $x.a }}{{ end }}{{ if not .Values.yes }}a{{ else }}b{{ end }}", "twob"],
   ])("%s", (template, text) => {

@@ -3,6 +3,7 @@ import { encodeBase64, isGoMap, withFloats } from "../kit/api";
 import type { Process } from "../kit/kernel";
 import {
   goQuote,
+  isEmptyTemplate,
   nothingSpent,
   parseTemplates,
   runTemplate,
@@ -13,7 +14,7 @@ import {
   type Fn,
   type Template,
 } from "../kit/kubectl";
-import { capitalize, own, recordsIn } from "../kit/shared";
+import { capitalize, compareCodePoints, own, recordsIn } from "../kit/shared";
 import { nameOf, type Chart, type ChartFile } from "./chart";
 import { ChartFailure } from "./chart-failure";
 import { helmFunctions } from "./functions/library";
@@ -84,6 +85,19 @@ function failureOf(error: TemplateError): ChartFailure {
   return new ChartFailure(message, { kind, places, ...(mistake && { mistake }) }, DEBUG);
 }
 
+interface Source {
+  readonly file: string;
+  readonly text: string;
+  /** The dot. A partial has none, since it only defines templates. */
+  readonly data: Values | undefined;
+}
+
+const depthOf = ({ file }: Source): number => file.split("/").length;
+
+/** Helm starts with the deepest and last file, so that a parent's definitions override those of its subcharts. */
+const inHelmOrder = (a: Source, b: Source): number =>
+  depthOf(b) - depthOf(a) || compareCodePoints(b.file, a.file);
+
 class Renderer {
   readonly #situation: RenderContext;
   readonly #spent = nothingSpent();
@@ -115,27 +129,41 @@ class Renderer {
   }
 
   render(chart: Chart, given: Values): ReadonlyMap<string, string> {
-    const pages: { readonly name: string; readonly data: Values }[] = [];
+    const sources: Source[] = [];
     const whole = resolveSubcharts(chart, given);
     const { skipsSchemas, trace } = this.#situation;
     const values = withFloats(whole.values);
     trace?.start(whole, values);
     if (skipsSchemas !== true) checkValues(whole, whole.values);
-    this.#read(whole, nameOf(chart), values, pages);
-    return new Map(
-      pages.map(({ name, data }) => {
-        const text = this.#run(name, data).replaceAll(NO_VALUE, "");
-        trace?.finishPage(name, text);
-        return [name, text];
-      }),
-    );
+    this.#read(whole, nameOf(chart), values, sources);
+    const ordered = sources.toSorted(inHelmOrder);
+    for (const { file, text } of ordered) this.#parse(this.#templates, text, file);
+    const pages = new Map<string, string>();
+    for (const { file, data } of sources) if (data !== undefined) pages.set(file, "");
+    for (const { file, data } of ordered) {
+      if (data === undefined) continue;
+      const text = this.#run(file, data).replaceAll(NO_VALUE, "");
+      trace?.finishPage(file, text);
+      pages.set(file, text);
+    }
+    return pages;
   }
 
-  /** Subcharts are parsed first, so that the parent's definitions override theirs. */
-  #read(chart: Chart, path: string, values: unknown, pages: { name: string; data: Values }[]): Values {
+  #parse(templates: Map<string, Template>, text: string, file: string): void {
+    for (const template of parseTemplates(text, this.#names, file)) {
+      const isKept = template.name !== file && templates.has(template.name) && isEmptyTemplate(template);
+      if (!isKept) templates.set(template.name, template);
+    }
+  }
+
+  /** Adds the templates of a chart and its subcharts to `sources`. @returns the chart's dot */
+  #read(chart: Chart, path: string, values: unknown, sources: Source[]): Values {
     const within = chart.charts.map((inner): [string, Values] => {
       const name = nameOf(inner);
-      return [name, this.#read(inner, `${path}/charts/${name}`, isGoMap(values) ? values[name] : {}, pages)];
+      return [
+        name,
+        this.#read(inner, `${path}/charts/${name}`, isGoMap(values) ? values[name] : {}, sources),
+      ];
     });
     const data = {
       Values: values,
@@ -147,11 +175,10 @@ class Renderer {
     };
     for (const { name, text } of chart.templates) {
       const file = `${path}/${name}`;
-      for (const template of parseTemplates(text, this.#names, file))
-        this.#templates.set(template.name, template);
       const Template = { Name: file, BasePath: `${path}/templates` };
-      const isPage = !/(?:^|\/)_[^/]*$/.test(name) && chart.metadata["type"] !== "library";
-      if (isPage) pages.push({ name: file, data: { ...data, Template } });
+      if (/(?:^|\/)_[^/]*$/.test(name)) sources.push({ file, text, data: undefined });
+      else if (chart.metadata["type"] !== "library")
+        sources.push({ file, text, data: { ...data, Template } });
     }
     return data;
   }
@@ -174,8 +201,8 @@ class Renderer {
   /** Renders a string as a template. It can use other templates, but its own definitions stay local. */
   #inline(text: string, data: unknown): string {
     const templates = new Map(this.#templates);
-    for (const template of parseTemplates(text, this.#names, INLINE)) templates.set(template.name, template);
-    return this.#with(templates, INLINE, data);
+    this.#parse(templates, text, INLINE);
+    return this.#with(templates, INLINE, data).replaceAll(NO_VALUE, "");
   }
 
   #called(name: string, run: () => string): string {
@@ -275,7 +302,8 @@ function formatTemplateError(message: string): string {
   const refusal = REFUSAL.exec(message)?.[1];
   const [, place] = EXECUTING.exec(message) ?? [];
   if (refusal !== undefined) return `execution error at (${place}): ${refusal}`;
-  const parsing = /^template: (\S+?:\d+): (.*)$/s.exec(message);
+  // Helm keeps only what follows the last colon.
+  const parsing = /^template: (\S+?:\d+): (?:.*: )?(.*)$/s.exec(message);
   if (place === undefined && parsing !== null) return `parse error at (${parsing[1]}): ${parsing[2]}`;
   const lines: string[] = [];
   let rest = message;

@@ -19,6 +19,7 @@ export { finite, finiteText, whyEndless } from "../../tools/kubectl/print/templa
 export { FUNCTIONS, isTrue, type Fn } from "../../tools/kubectl/print/template/functions";
 export type { Reads, TemplateObserver } from "../../tools/kubectl/print/template/observer";
 export {
+  isEmptyTemplate,
   parseTemplates,
   TemplateError,
   TemplateLimitError,
@@ -29,6 +30,7 @@ export {
 export { printf } from "../../tools/kubectl/print/template/printf";
 export { tokenize } from "../../tools/kubectl/print/template/tokens";
 export {
+  goInt,
   narrowed,
   typeName,
   type ParameterType,

@@ -6,11 +6,13 @@ export { sortedKeys };
 
 /** Encodes a string literal. */
 export function jsonString(text: string): string {
-  return JSON.stringify(text).replace(/[<>&\u2028\u2029\u007f]/g, escape);
+  // Go replaces each byte that is not UTF-8, which is a lone surrogate here.
+  return JSON.stringify(text).replace(/[<>&\u2028\u2029]|\\(?:\\|ud...)/g, escape);
 }
 
 function escape(c: string): string {
-  return c === "\u007f" ? c : `\\u${(c.codePointAt(0) ?? 0).toString(16).padStart(4, "0")}`;
+  if (c.startsWith("\\")) return c === "\\\\" ? c : "\\ufffd";
+  return `\\u${(c.codePointAt(0) ?? 0).toString(16).padStart(4, "0")}`;
 }
 
 /** Encodes JSON without whitespace. */
@@ -53,11 +55,5 @@ export function indentedJson(
 
 function scalar(value: unknown): string {
   if (typeof value === "string") return jsonString(value);
-  if (typeof value === "number") return jsonNumber(value);
   return value === undefined || value === null ? "null" : String(value as boolean);
-}
-
-/** Formats a float like Go, with an exponent of at least two digits if it is below 1e-6 or at least 1e21. */
-export function jsonNumber(value: number): string {
-  return String(value).replace(/e-(\d)$/, "e-0$1");
 }

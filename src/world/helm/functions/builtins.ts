@@ -40,7 +40,8 @@ function member(of: unknown, key: unknown): unknown {
     const index = narrowed(key);
     if (typeof index !== "number")
       throw new CallError(`cannot index slice/array with ${isNil(key) ? "nil" : `type ${typeName(key)}`}`);
-    if (index < 0 || index > of.length) throw new CallError(`index out of range: ${index}`);
+    if (index < 0 || index > Number(builtin("len", [of])))
+      throw new CallError(`index out of range: ${index}`);
   }
   return builtin("index", [of, narrowed(key)]);
 }

@@ -1,9 +1,10 @@
 /** Sprig template functions for maps, defaults, types, YAML and JSON. */
-import { inspectJson, isGoMap, readYaml, withFloats, withoutFloats } from "../../kit/api";
+import { GoFloat, inspectJson, isGoMap, readYaml, withFloats } from "../../kit/api";
 import {
   compactJson,
   finite,
   finiteText,
+  goInt,
   indentedJson,
   isTrue,
   rawJson,
@@ -18,6 +19,7 @@ import { own, readJson, spend } from "../../kit/shared";
 import { mapOf, overlay, type Values } from "../values";
 import { JSON_ERROR, jsonType } from "../go-struct";
 import { typeOf } from "./builtins";
+import { withValidCharacters } from "./letter-case";
 import { isSame, kindOf } from "./lists";
 import { CallError, isNil, numberOf, textOf, ZERO_VALUE } from "./text";
 import { inRange, versionFields } from "./versions";
@@ -104,15 +106,32 @@ function merged(args: readonly unknown[], combine: (first: Values, other: Values
   return first;
 }
 
+/** Copies plain data, so that `set` on the copy leaves the original unchanged. */
+function copied(value: unknown, leaf: (one: unknown) => unknown = (one) => one): unknown {
+  if (Array.isArray(value)) return value.map((item) => copied(item, leaf));
+  return isGoMap(value)
+    ? Object.fromEntries(Object.entries(value).map(([key, member]) => [key, copied(member, leaf)]))
+    : leaf(value);
+}
+
+const unwrapped = (one: unknown): unknown =>
+  one instanceof GoFloat ? one.number : typeof one === "bigint" ? goInt(one) : one;
+
 const encoding =
   (encode: (value: unknown) => string): Fn =>
   ([value]) =>
-    encode(withoutFloats(finite(value ?? null)));
+    encode(copied(finite(value ?? null), unwrapped));
+/** Helm writes JSON and reads it as YAML, where U+0085 is a line break, which a quoted string folds. */
+const throughJson = (one: unknown): unknown =>
+  typeof one === "string" ? withValidCharacters(one).replace(/(?<! ) *\u0085 */g, " ") : one;
+
 const yaml = (encode: (value: unknown) => string): Fn =>
-  encoding((value) =>
+  encoding((given) => {
+    const value = copied(given, throughJson);
     // A multiline string must be indented relative to its key.
-    (typeof value === "string" ? encode({ a: value }).slice("a: ".length) : encode(value)).replace(/\n$/, ""),
-  );
+    const text = typeof value === "string" ? encode({ a: value }).slice("a: ".length) : encode(value);
+    return text.replace(/\n$/, "");
+  });
 
 const NO_VERSION = "invalid semantic version";
 
@@ -124,7 +143,8 @@ function versionFits([range, version]: readonly unknown[]): boolean {
   return fits;
 }
 
-const split = (sign: unknown, text: unknown): string[] => paidFor(textOf(text).split(textOf(sign)));
+const split = (sign: unknown, text: unknown): string[] =>
+  paidFor(sign === "" ? Array.from(textOf(text)) : textOf(text).split(textOf(sign)));
 const numbered = (parts: readonly string[]): Values =>
   Object.fromEntries(parts.map((part, i) => [`_${i}`, part]));
 
@@ -134,7 +154,7 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   coalesce: (args) => args.find(isTrue),
   deepCopy([value]) {
     if (isNil(value)) throw new CallError(ZERO_VALUE);
-    return deepClone(finite(value));
+    return copied(finite(value));
   },
   deepEqual: ([a, b]) => isSame(a, b),
   default: ([otherwise, value]) => (isTrue(value) ? value : otherwise),
@@ -190,11 +210,3 @@ export const DATA_FUNCTIONS: Readonly<Record<string, Fn>> = {
   },
   values: ([map]) => paidFor(sortedKeys(mapOf(map))).map((key) => mapOf(map)[key]),
 };
-
-/** Clones plain data, so that `set` on the clone leaves the original unchanged. */
-function deepClone(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(deepClone);
-  return isGoMap(value)
-    ? Object.fromEntries(Object.entries(value).map(([key, member]) => [key, deepClone(member)]))
-    : value;
-}

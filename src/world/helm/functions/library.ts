@@ -7,10 +7,11 @@ import { DATA_FUNCTIONS } from "./data";
 import { dateFunctions } from "./dates";
 import { FORMAT_FUNCTIONS } from "./formats";
 import { generatorFunctions } from "./generators";
+import { CASE_FUNCTIONS } from "./letter-case";
 import { LIST_FUNCTIONS } from "./lists";
 import { NUMBER_FUNCTIONS } from "./numbers";
 import { ALIASES, SIGNATURES } from "./signatures";
-import { CallError, TEXT_FUNCTIONS } from "./text";
+import { CallError, TEXT_FUNCTIONS, texts } from "./text";
 
 /** A chart that only mentions such a function still renders. */
 function notSimulated(): never {
@@ -28,6 +29,7 @@ export function helmFunctions(
   const known: Readonly<Record<string, Fn>> = {
     ...BUILTIN_FUNCTIONS,
     ...TEXT_FUNCTIONS,
+    ...Object.fromEntries(Object.entries(CASE_FUNCTIONS).map(([name, change]) => [name, texts(change)])),
     ...NUMBER_FUNCTIONS,
     ...LIST_FUNCTIONS,
     ...DATA_FUNCTIONS,

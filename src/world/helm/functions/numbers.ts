@@ -1,6 +1,6 @@
 /** Sprig template functions for numbers. An `int` is a number, an `int64` a bigint, and a `float64` a GoFloat. */
 import { GoFloat } from "../../kit/api";
-import type { Fn } from "../../kit/kubectl";
+import { goInt, type Fn } from "../../kit/kubectl";
 import { spend } from "../../kit/shared";
 import { CallError, numberOf, textOf } from "./text";
 
@@ -80,7 +80,7 @@ export const NUMBER_FUNCTIONS: Readonly<Record<string, Fn>> = {
   divf: floats((a, b) => Number((a / divisor(b, "decimal division by 0")).toFixed(16))),
   float64: ([a]) => new GoFloat(numberOf(a)),
   floor: ([a]) => new GoFloat(Math.floor(numberOf(a))),
-  int: ([a]) => Number(int64Of(a)),
+  int: ([a]) => goInt(int64Of(a)),
   int64: ([a]) => int64Of(a),
   max: integers((a, b) => (a > b ? a : b)),
   maxf: floats(Math.max),

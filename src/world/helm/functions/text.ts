@@ -1,8 +1,8 @@
 /** Sprig template functions for strings. */
-import { decodeBase64, encodeBase64, GoFloat, utf8 } from "../../kit/api";
+import { decodeBytes, encodeBytes, GoFloat } from "../../kit/api";
 import { finiteText, goQuote, TemplateError, type Fn } from "../../kit/kubectl";
 import {
-  capitalize,
+  bytesOfText,
   compileExpression,
   ExpressionError,
   lengthOf,
@@ -51,12 +51,19 @@ export function joined(parts: readonly string[], sign: string): string {
   return parts.join(sign);
 }
 
-/** Splits `fooBar baz` into `foo`, `Bar` and `baz`. */
-const words = (text: string): string[] =>
-  text
-    .replace(/([a-z\d])([A-Z])/g, "$1 $2")
-    .split(/[\s_-]+/)
-    .filter((word) => word !== "");
+/** Go measures and cuts a string by its UTF-8 bytes. This text has one character for each. */
+const asBytes = (value: unknown): string =>
+  textOf(value).replace(/\P{ASCII}/gu, (char) => {
+    spend(50);
+    return String.fromCodePoint(...bytesOfText(char));
+  });
+
+/** A cut can split a character, whose bytes then remain, as in Go. */
+function fromBytes(bytes: string): string {
+  if (!/\P{ASCII}/u.test(bytes)) return bytes;
+  spend(10 * bytes.length);
+  return textOfBytes(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)));
+}
 
 function countOf(count: unknown): number {
   if (numberOf(count) < 0) throw new CallError("strings: negative Repeat count");
@@ -64,7 +71,8 @@ function countOf(count: unknown): number {
 }
 
 function indent(width: unknown, text: unknown): string {
-  const space = " ".repeat(Math.min(countOf(width), 1000));
+  spend(countOf(width));
+  const space = " ".repeat(countOf(width));
   return space + joined(textOf(text).split("\n"), `\n${space}`);
 }
 
@@ -77,7 +85,7 @@ function repeated(count: unknown, text: unknown): string {
 
 function truncated(length: unknown, text: unknown): string {
   const size = numberOf(length);
-  return size < 0 ? textOf(text).slice(size) : textOf(text).slice(0, size);
+  return fromBytes(size < 0 ? asBytes(text).slice(size) : asBytes(text).slice(0, size));
 }
 
 export function expression(source: unknown): Expression {
@@ -106,16 +114,30 @@ export function glob(pattern: string): Expression {
   return expression(`^(?:${pattern.replace(signs, (sign) => own(WILD, sign) ?? `\\${sign}`)})$`);
 }
 
-/** Breaks lines between words. */
-function wrapped(width: unknown, end: unknown, text: unknown): string {
+/** Breaks lines at the last space that fits. A longer word stays whole, unless it `cutsWords`. */
+function wrapped(limit: unknown, end: string, value: unknown, cutsWords: boolean): string {
+  const [text, width] = [asBytes(value), Math.max(numberOf(limit), 1)];
   const lines: string[] = [];
-  for (const word of textOf(text).split(" ")) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && longer.length <= numberOf(width)) lines[lines.length - 1] = longer;
-    else lines.push(word);
+  let at = 0;
+  while (text.length - at > width) {
+    const space = text[at] === " " ? 0 : text.slice(at, at + width + 1).lastIndexOf(" ");
+    const to = space >= 0 ? at + space : cutsWords ? at + width : text.indexOf(" ", at + width);
+    if (to < 0) break;
+    if (to > at) lines.push(text.slice(at, to));
+    at = text[to] === " " ? to + 1 : to;
   }
-  return joined(lines, textOf(end));
+  return fromBytes(joined([...lines, text.slice(at)], asBytes(end || "\n")));
 }
+
+/** Sprig reads each byte as a Latin-1 character here, which garbles other text if it has a space to remove. */
+function withoutSpaces(text = ""): string {
+  const bytes = asBytes(text);
+  return /\p{White_Space}/u.test(bytes) ? bytes.replace(/\p{White_Space}/gu, "") : text;
+}
+
+/** An empty text matches before each character, and at the end. */
+const replaced = (from = "", to = "", text = ""): string =>
+  joined(from === "" ? ["", ...Array.from(text), ""] : text.split(from), to);
 
 const found = (pattern: unknown, text: string): string[] =>
   Array.from(expression(pattern).all(text), ([[from, to]]) => text.slice(from, to));
@@ -123,13 +145,16 @@ const found = (pattern: unknown, text: string): string[] =>
 /** @param max the greatest number of parts; negative for all */
 function splitAt(pattern: unknown, text: string, max: number): string[] {
   const parts: string[] = [];
-  let at = 0;
+  let [at, end] = [0, 0];
+  if (max === 0) return [];
+  if (text === "" && pattern !== "") return [""];
   for (const [[from, to]] of expression(pattern).all(text)) {
     if (parts.length === max - 1) break;
-    parts.push(text.slice(at, from));
-    at = to;
+    // An empty match at either end makes no part.
+    if (to > 0) parts.push(text.slice(at, from));
+    [at, end] = [to, from];
   }
-  return max === 0 ? [] : [...parts, text.slice(at)];
+  return end === text.length ? parts : [...parts, text.slice(at)];
 }
 
 function replacedAll(pattern: unknown, text: string, by: string): string {
@@ -138,9 +163,15 @@ function replacedAll(pattern: unknown, text: string, by: string): string {
   return expression(pattern).replace(text, by, true);
 }
 
+/** Go skips line breaks. Sprig returns an error as the result. */
 function decoded(text: string): string {
-  const invalid = /[^\w+/=\r\n]|_/.exec(text)?.index ?? text.length - (text.length % 4);
-  return decodeBase64(text) ?? `illegal base64 data at input byte ${invalid}`;
+  const bytes = decodeBytes(text.replace(/[\r\n]/g, ""));
+  if (bytes !== undefined) return textOfBytes(Uint8Array.from(bytes));
+  const valid = /^[A-Za-z\d+/\r\n]*/.exec(text)?.[0] ?? "";
+  const digits = valid.replace(/[\r\n]/g, "").length % 4;
+  const padding =
+    digits < 2 ? "" : (new RegExp(`^={${4 - digits}}|^=$`).exec(text.slice(valid.length))?.[0] ?? "");
+  return `illegal base64 data at input byte ${valid === text ? text.length - digits : valid.length + padding.length}`;
 }
 
 const BASE32 = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
@@ -154,7 +185,7 @@ function regrouped(digits: readonly number[], from: number, to: number): number[
 }
 
 function toBase32(text = ""): string {
-  const digits = regrouped(utf8(text), 8, 5).map((digit) => BASE32[digit]);
+  const digits = regrouped([...bytesOfText(text)], 8, 5).map((digit) => BASE32[digit]);
   return digits.join("").padEnd(Math.ceil(digits.length / 8) * 8, "=");
 }
 
@@ -169,7 +200,7 @@ const ADLER_MODULUS = 65_521;
 
 function adler32(text = ""): string {
   let [low, high] = [1, 0];
-  for (const byte of utf8(text)) {
+  for (const byte of bytesOfText(text)) {
     low = (low + byte) % ADLER_MODULUS;
     high = (high + low) % ADLER_MODULUS;
   }
@@ -202,14 +233,14 @@ const quoted = (quote: (text: string) => string): Fn => {
 };
 
 export const TEXT_FUNCTIONS: Readonly<Record<string, Fn>> = {
-  abbrev: ([width, text]) => abbreviated(0, numberOf(width), textOf(text)),
-  abbrevboth: ([offset, width, text]) => abbreviated(numberOf(offset), numberOf(width), textOf(text)),
+  abbrev: ([width, text]) => fromBytes(abbreviated(0, numberOf(width), asBytes(text))),
+  abbrevboth: ([offset, width, text]) =>
+    fromBytes(abbreviated(numberOf(offset), numberOf(width), asBytes(text))),
   adler32sum: texts(adler32),
   b32dec: texts(fromBase32),
   b32enc: texts(toBase32),
   b64dec: ([text]) => decoded(textOf(text)),
-  b64enc: texts((text = "") => encodeBase64(text)),
-  camelcase: texts((text = "") => words(text).map(capitalize).join("")),
+  b64enc: texts((text = "") => encodeBytes(bytesOfText(text))),
   cat: (args) =>
     args
       .filter((arg) => !isNil(arg))
@@ -220,11 +251,9 @@ export const TEXT_FUNCTIONS: Readonly<Record<string, Fn>> = {
   hasSuffix: texts((part = "", text = "") => text.endsWith(part)),
   hello: () => "Hello!",
   indent: ([width, text]) => indent(width, text),
-  initials: texts((text = "") => text.replace(/(\S)\S*\s*|\s+/g, "$1")),
-  kebabcase: texts((text = "") => words(text).join("-").toLowerCase()),
-  lower: texts((text = "") => text.toLowerCase()),
+  initials: texts((text = "") => asBytes(text).replace(/(\P{White_Space})\P{White_Space}*|./gsu, "$1")),
   nindent: ([width, text]) => `\n${indent(width, text)}`,
-  nospace: texts((text = "") => text.replace(/\s/g, "")),
+  nospace: texts(withoutSpaces),
   plural: ([one, many, count]) => (numberOf(count) === 1 ? one : many),
   quote: quoted(goQuote),
   regexFind: ([pattern, text]) => found(pattern, textOf(text))[0] ?? "",
@@ -238,33 +267,26 @@ export const TEXT_FUNCTIONS: Readonly<Record<string, Fn>> = {
   regexQuoteMeta: texts((text = "") => text.replace(/[\\.+*?()|[\]{}^$]/g, "\\$&")),
   regexSplit: ([pattern, text, max]) => splitAt(pattern, textOf(text), numberOf(max)),
   repeat: ([count, text]) => repeated(count, text),
-  replace: texts((from = "", to = "", text = "") => text.replaceAll(from, () => textOf(to))),
-  sha1sum: texts((text = "") => sha1(utf8(text))),
-  sha256sum: texts((text = "") => sha256(utf8(text))),
-  sha512sum: texts((text = "") => sha512(utf8(text))),
-  snakecase: texts((text = "") => words(text).join("_").toLowerCase()),
+  replace: texts(replaced),
+  sha1sum: texts((text = "") => sha1(bytesOfText(text))),
+  sha256sum: texts((text = "") => sha256(bytesOfText(text))),
+  sha512sum: texts((text = "") => sha512(bytesOfText(text))),
   squote: quoted((text) => `'${text}'`),
-  substr: ([from, to, text]) => substring(numberOf(from), numberOf(to), textOf(text)),
-  swapcase: texts((text = "") =>
-    text.replace(/\p{L}/gu, (c) => (c === c.toLowerCase() ? c.toUpperCase() : c.toLowerCase())),
-  ),
-  title: texts((text = "") => text.replace(/(?<![\p{L}\d_])\p{L}/gu, (first) => first.toUpperCase())),
+  substr: ([from, to, text]) => fromBytes(substring(numberOf(from), numberOf(to), asBytes(text))),
   toString: ([value]: readonly unknown[]) => finiteText(value),
-  trim: texts((text = "") => text.trim()),
-  trimAll: texts((set = "", text = "") => trimmed(set, text)),
+  trim: texts((text = "") => trimmed((char) => /\p{White_Space}/u.test(char), text)),
+  trimAll: texts((set = "", text = "") => trimmed((char) => set.includes(char), text)),
   trimPrefix: texts((part = "", text = "") => (text.startsWith(part) ? text.slice(part.length) : text)),
   trimSuffix: texts((part = "", text = "") =>
     part !== "" && text.endsWith(part) ? text.slice(0, -part.length) : text,
   ),
   trunc: ([length, text]) => truncated(length, text),
-  untitle: texts((text = "") => text.replace(/(^|\s)\S/g, (first) => first.toLowerCase())),
-  upper: texts((text = "") => text.toUpperCase()),
-  wrap: ([width, text]) => wrapped(width, "\n", text),
-  wrapWith: ([width, end, text]) => wrapped(width, end, text),
+  wrap: ([width, text]) => wrapped(width, "", text, false),
+  wrapWith: ([width, end, text]) => wrapped(width, textOf(end), text, true),
 };
 
-function trimmed(set: string, text: string): string {
+function trimmed(isCut: (char: string) => boolean, text: string): string {
   const chars = Array.from(text);
-  const from = chars.findIndex((c) => !set.includes(c));
-  return from < 0 ? "" : chars.slice(from, chars.findLastIndex((c) => !set.includes(c)) + 1).join("");
+  const from = chars.findIndex((c) => !isCut(c));
+  return from < 0 ? "" : chars.slice(from, chars.findLastIndex((c) => !isCut(c)) + 1).join("");
 }

@@ -1,6 +1,6 @@
 /** A template's actions, and the lines of its result. */
 import { rangesIn } from "../../kit/api";
-import { TemplateError, tokenize, type Reads } from "../../kit/kubectl";
+import { tokenize, type Reads } from "../../kit/kubectl";
 import type { ResultLine, TemplateAction } from "../../kit/shared";
 import type { Output } from "./trace";
 
@@ -15,14 +15,10 @@ export interface TemplateLines {
 
 /** The offsets of each `{{ … }}`. A text that cannot be split into tokens has none. */
 function actionOffsets(text: string): readonly (readonly [from: number, to: number])[] {
-  try {
-    const tokens = tokenize(text, (message) => new TemplateError(message));
-    const closing = tokens.filter(({ type }) => type === "close");
-    return tokens.filter(({ type }) => type === "open").map(({ at }, i) => [at, (closing[i]?.at ?? at) + 2]);
-  } catch (e) {
-    if (e instanceof TemplateError) return [];
-    throw e;
-  }
+  const tokens = tokenize(text);
+  if (tokens.at(-1)?.type === "error") return [];
+  const closing = tokens.filter(({ type }) => type === "close");
+  return tokens.filter(({ type }) => type === "open").map(({ at }, i) => [at, (closing[i]?.at ?? at) + 2]);
 }
 
 /**

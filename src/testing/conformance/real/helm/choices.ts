@@ -1,12 +1,5 @@
 import { Rng } from "../../../../machine/kernel/rng";
 
-/** Splits a table whose items are separated by ` ¦ ` or a line break. In an item, `⏎` is a line break. */
-export const table = (text: string): readonly string[] =>
-  text
-    .trim()
-    .split(/ ¦ |\n/)
-    .map((item) => item.replaceAll("⏎", "\n").replaceAll("⇥", "\t").replaceAll("´", "`"));
-
 /** The random choices of one generated chart. */
 export class Choices extends Rng {
   /** An error hides the rest of a chart, so half of the charts get no deliberate mistake. */

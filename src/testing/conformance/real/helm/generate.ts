@@ -1,5 +1,6 @@
 /** Generates a small chart and the flags of `helm template` from a seed. */
-import { Choices, table } from "./choices";
+import { table } from "../../clients/differential/helm/table";
+import { Choices } from "./choices";
 import { configMap, templateFile } from "./templates";
 import { setFlag, valuesFile } from "./values";
 

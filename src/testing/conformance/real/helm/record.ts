@@ -19,7 +19,7 @@ function writeFiles(folder: string, files: Readonly<Record<string, string>>): vo
 }
 
 async function* realResults(first: number, count: number): AsyncGenerator<[seed: number, ClientResult]> {
-  if (!existsSync(path.join(CLIENTS, "helm"))) throw new Error("Helm is missing: run npm run clients");
+  if (!existsSync(path.join(CLIENTS, "helm"))) throw new Error("Helm is missing: run npm run setup");
   const home = new ClientHome("/dev/null");
   try {
     for (let seed = first; seed < first + count; seed++) {

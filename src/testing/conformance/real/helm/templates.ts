@@ -1,5 +1,6 @@
 /** Generates the text of templates. Nothing depends on time, randomness or the order of a Go map. */
-import { table, type Choices } from "./choices";
+import { table } from "../../clients/differential/helm/table";
+import type { Choices } from "./choices";
 import { TEXTS } from "./values";
 
 const TEXT_SOURCES = table(String.raw`

@@ -1,5 +1,6 @@
 /** Generates values files and `--set` flags. Templates can rely on the type of each key but `any` and `other`. */
-import { table, type Choices } from "./choices";
+import { table } from "../../clients/differential/helm/table";
+import type { Choices } from "./choices";
 
 export const TEXTS = table(String.raw`
 web ¦ nginx:1.27 ¦ Hello World ¦ my-app_name ¦ HTTPServer2go ¦ firstName ¦ a,b,,c ¦ /var/log/app.log ¦ v1.2.3

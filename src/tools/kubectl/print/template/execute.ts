@@ -1,5 +1,6 @@
 /** Executes Go templates (Go `text/template/exec.go`). */
 import { lengthOf, spend, withBudget, WorkBudget } from "../../../../shared/programs/work-budget";
+import { bytesOfText } from "../../../../shared/encoding/bytes-text";
 import { assertNever } from "../../../../shared/assert";
 import { isGoMap } from "../../../../kubernetes/api/notation/go-float";
 import { goQuote } from "../../cli/quote";
@@ -17,7 +18,7 @@ import {
   type TemplateNode,
 } from "./parse";
 import { finiteText } from "./finite";
-import { argumentError, countError, narrowed } from "./signature";
+import { argumentError, countError, narrowed, typeName } from "./signature";
 import type { Reads, TemplateObserver } from "./observer";
 
 /** The sentinel for a missing field, printed as `<no value>`. */
@@ -89,6 +90,8 @@ class Continue extends Error {}
 interface Datum {
   readonly value: unknown;
   readonly reads: Reads;
+  /** The item of a loop is still wrapped in an interface, whereas a pipeline unwraps its value. */
+  readonly isWrapped?: boolean;
 }
 
 type Block = TemplateNode & { readonly type: "if" | "with" | "range" };
@@ -100,7 +103,7 @@ class Execution {
   #variables: { readonly name: string; datum: Datum }[];
   #out = "";
   /** Go reports a wrong argument at the expression that it evaluated last. */
-  #latest: Expression | undefined;
+  #latest: Expression = { type: "dot", at: 0 };
 
   constructor(template: Template, environment: TemplateEnvironment, data: unknown) {
     this.#template = template;
@@ -118,7 +121,8 @@ class Execution {
   #error(message: string, at: number, what: string, cause?: TemplateError): TemplateError {
     const { file, name, source } = this.#template;
     const line = lineAt(source, at);
-    const where = `${file}:${line}:${at - source.slice(0, at).lastIndexOf("\n") - 1}`;
+    const column = bytesOfText(source.slice(source.slice(0, at).lastIndexOf("\n") + 1, at)).length;
+    const where = `${file}:${line}:${column}`;
     return new TemplateError(`template: ${where}: executing ${goQuote(name)} at <${what}>: ${message}`, {
       cause,
       place: { file, line },
@@ -222,8 +226,8 @@ class Execution {
     if (entries === undefined) {
       throw this.#error(
         `range can't iterate over ${finiteText(value)}`,
-        this.#template.source.indexOf(node.pipeline.text, node.start),
-        node.pipeline.text,
+        this.#latest.at,
+        textOf(this.#latest),
       );
     }
     observer?.use("range", [value]);
@@ -232,7 +236,7 @@ class Execution {
     for (const [key, member] of entries) {
       if (++spent.steps > MAX_STEPS) throw tooMuch();
       const inner = this.#variables.length;
-      const item = { value: member, reads: observer?.item(value, key, reads) ?? [] };
+      const item = { value: member, reads: observer?.item(value, key, reads) ?? [], isWrapped: true };
       this.#assign(
         node.pipeline,
         node.pipeline.variables.length === 2 ? [{ ...item, value: key }, item] : [item],
@@ -256,6 +260,7 @@ class Execution {
       const variable = declares ? undefined : this.#variables.findLast((v) => v.name === name);
       if (variable !== undefined) variable.datum = datum;
       else if (declares) this.#variables.push({ name, datum });
+      else throw this.#error(`undefined variable: ${name}`, this.#latest.at, textOf(this.#latest));
     }
   }
 
@@ -273,6 +278,8 @@ class Execution {
 
   #call([first, ...rest]: Call, dot: Datum, piped: boolean, last: unknown): unknown {
     const head = first as Expression;
+    if (head.type === "literal" && head.value === null)
+      throw this.#error("nil is not a command", head.at, "nil");
     const value = head.type === "function" ? this.#surroundings.functions[head.name] : this.#value(head, dot);
     return this.#apply(value, [head, ...rest], dot, piped, last);
   }
@@ -287,9 +294,13 @@ class Execution {
   ): unknown {
     const name = textOf(head);
     if (!isFunction(value)) {
-      if (rest.length > 0 || piped)
-        throw this.#error(`can't give argument to non-function ${name}`, head.at, name);
-      return value;
+      if (rest.length === 0 && !piped) return value;
+      const field = "names" in head ? head.names.at(-1) : undefined;
+      const message =
+        field === undefined
+          ? `can't give argument to non-function ${name}`
+          : `${field} is not a method but has arguments`;
+      throw this.#error(message, head.at, name);
     }
     this.#latest = head;
     const miscount =
@@ -327,7 +338,7 @@ class Execution {
     const value = found === MISSING ? undefined : found;
     const type = signature?.fixed[index] ?? signature?.rest;
     const latest = this.#latest;
-    if (type === undefined || latest === undefined) return value;
+    if (type === undefined) return value;
     // The dot of a template without data has no fields to wrap a nil.
     const problem = argumentError(type, value, found === MISSING ? undefined : written, () => textOf(latest));
     if (problem !== undefined) throw this.#error(problem, latest.at, textOf(latest));
@@ -366,7 +377,7 @@ class Execution {
   #fields(of: Datum, names: readonly string[], expression: Expression): unknown {
     let { value } = of;
     this.#surroundings.observer?.read(value, names, of.reads);
-    for (const name of names) {
+    for (const [i, name] of names.entries()) {
       if (value === MISSING) continue;
       if (value === null || value === undefined) {
         const cause = new TemplateError(`nil pointer evaluating interface {}.${name}`, {
@@ -375,10 +386,11 @@ class Execution {
         throw this.#error(cause.message, expression.at, textOf(expression), cause);
       }
       if (!isGoMap(value)) {
+        const last = expression.type === "chain" ? this.#latest : expression;
         throw this.#error(
-          `can't evaluate field ${name} in type interface {}`,
-          expression.at,
-          textOf(expression),
+          `can't evaluate field ${name} in type ${i > 0 || of.isWrapped === true ? "interface {}" : typeName(value)}`,
+          last.at,
+          textOf(last),
         );
       }
       if (Object.hasOwn(value, name)) value = value[name];
@@ -413,8 +425,7 @@ function textOf(expression: Expression): string {
     case "dot":
       return ".";
     case "literal":
-      if (expression.value === null) return "nil";
-      return typeof expression.value === "string" ? goQuote(expression.value) : finiteText(expression.value);
+      return expression.text;
     case "field":
       return expression.names.map((n) => `.${n}`).join("");
     case "variable":

@@ -1,6 +1,8 @@
 /** Go's built-in template functions, plus kubectl's `exists` and `base64decode`. */
 import { goType } from "../../../../kubernetes/api/notation/go-text";
-import { textOfBytes } from "../../../../shared/encoding/bytes-text";
+import { bytesOfText, textOfBytes } from "../../../../shared/encoding/bytes-text";
+import { spend } from "../../../../shared/programs/work-budget";
+import { compareCodePoints } from "../../../../shared/text/compare";
 import { own } from "../../../../shared/data/own";
 import { decodeBytes } from "../../../../shared/encoding/base64";
 import { GoFloat, isGoMap } from "../../../../kubernetes/api/notation/go-float";
@@ -30,9 +32,23 @@ export function isTrue(value: unknown): boolean {
   return Boolean(value);
 }
 
+/** Go measures, indexes and cuts a string by its UTF-8 bytes. */
+function bytesOf(text: string): Uint8Array {
+  spend(text.length);
+  return bytesOfText(text);
+}
+
+function slice([value, from = 0, to]: readonly unknown[]): unknown {
+  const bounds = [Number(from), to === undefined ? undefined : Number(to)] as const;
+  if (typeof value === "string") return textOfBytes(bytesOf(value).slice(...bounds));
+  if (Array.isArray(value)) return value.slice(...bounds);
+  throw new TemplateError(`error calling slice: can't slice item of type ${goType(value)}`);
+}
+
 function member(name: string, value: unknown, key: unknown): unknown {
   if (value === null || value === undefined)
     throw new TemplateError(`error calling ${name}: index of untyped nil`);
+  if (typeof value === "string") return member(name, Array.from(bytesOf(value)), key);
   if (Array.isArray(value)) {
     if (typeof key !== "number") {
       throw new TemplateError(`error calling ${name}: cannot index slice/array with type ${goType(key)}`);
@@ -42,7 +58,6 @@ function member(name: string, value: unknown, key: unknown): unknown {
     }
     return value[key] as unknown;
   }
-  if (typeof value === "string") return value.charCodeAt(Number(key));
   if (!isGoMap(value)) {
     throw new TemplateError(`error calling ${name}: can't index item of type ${goType(value)}`);
   }
@@ -53,14 +68,7 @@ function member(name: string, value: unknown, key: unknown): unknown {
 }
 
 function length(value: unknown): number {
-  if (typeof value === "string") {
-    let bytes = 0;
-    for (const c of value) {
-      const code = c.codePointAt(0) ?? 0;
-      bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
-    }
-    return bytes;
-  }
+  if (typeof value === "string") return bytesOf(value).length;
   if (Array.isArray(value)) return value.length;
   if (isGoMap(value)) return Object.keys(value).length;
   if (value === null || value === undefined) throw new TemplateError("error calling len: len of nil pointer");
@@ -93,7 +101,8 @@ function less(name: string, a: unknown, b: unknown): boolean {
     throw new TemplateError(`error calling ${name}: incompatible types for comparison`);
   if (left === "bool" || left === "nil")
     throw new TemplateError(`error calling ${name}: invalid type for comparison`);
-  return (plain(a) as string) < (plain(b) as string);
+  if (typeof a === "string" && typeof b === "string") return compareCodePoints(a, b) < 0;
+  return (plain(a) as number) < (plain(b) as number);
 }
 
 /** Go's Sprint, which adds a space between operands if neither is a string. */
@@ -112,7 +121,13 @@ const HTML: Readonly<Record<string, string>> = {
   "&": "&amp;",
   '"': "&#34;",
   "'": "&#39;",
+  "\0": "\ufffd",
 };
+
+const hex = (code: number, digits: number): string => code.toString(16).toUpperCase().padStart(digits, "0");
+
+const queryEscape = (char: string): string =>
+  char === " " ? "+" : Array.from(bytesOf(char), (byte) => `%${hex(byte, 2)}`).join("");
 
 /** Returns the index of the first match, or the last index if nothing matches. */
 function firstOr(args: readonly unknown[], is: (arg: unknown) => boolean): number {
@@ -126,8 +141,7 @@ export const FUNCTIONS: Readonly<Record<string, Fn>> = {
   not: ([a]) => !isTrue(a),
   len: ([a]) => length(a),
   index: ([value, ...keys]) => keys.reduce((of, key) => member("index", of, key), value),
-  slice: ([value, from = 0, to]) =>
-    (value as string).slice(Number(from), to === undefined ? undefined : Number(to)),
+  slice,
   eq: ([a, ...others]) => others.map((b) => equal("eq", a, b)).some(Boolean),
   ne: ([a, b]) => !equal("ne", a, b),
   lt: ([a, b]) => less("lt", a, b),
@@ -137,12 +151,11 @@ export const FUNCTIONS: Readonly<Record<string, Fn>> = {
   print: sprint,
   println: (args) => `${args.map(finiteText).join(" ")}\n`,
   printf: ([format, ...args]) => printf(format as string, args),
-  html: (args) => sprint(args).replace(/[<>&"']/g, (c) => HTML[c] ?? c),
-  urlquery: (args) => encodeURIComponent(sprint(args)).replaceAll("%20", "+"),
+  html: (args) => sprint(args).replace(/[<>&"'\p{Cc}]/gu, (c) => HTML[c] ?? c),
+  urlquery: (args) => sprint(args).replace(/[^\w.~-]/gu, queryEscape),
   js: (args) =>
-    sprint(args).replace(
-      /["'\\<>&=]/g,
-      (c) => `\\u${c.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0")}`,
+    sprint(args).replace(/["'\\<>&=]|(?![ \u007f\p{Cs}])[\p{C}\p{Z}]/gu, (c) =>
+      `"'\\`.includes(c) ? `\\${c}` : `\\u${hex(c.codePointAt(0) ?? 0, 4)}`,
     ),
   exists: ([value, ...keys]) => exists(value, keys),
   base64decode: decode,

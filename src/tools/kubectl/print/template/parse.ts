@@ -1,5 +1,8 @@
 /** Parses Go templates (Go `text/template/parse`). */
 import type { TemplateMistake } from "../../../../shared/contracts/chart-render";
+import { bytesOfText } from "../../../../shared/encoding/bytes-text";
+import { goQuote } from "../../cli/quote";
+import { literalValue } from "./literals";
 import { tokenize, type Token } from "./tokens";
 
 export interface TemplatePlace {
@@ -31,7 +34,7 @@ export type Expression =
       readonly names: readonly string[];
       readonly at: number;
     }
-  | { readonly type: "literal"; readonly value: unknown; readonly at: number }
+  | { readonly type: "literal"; readonly value: unknown; readonly text: string; readonly at: number }
   | { readonly type: "function"; readonly name: string; readonly at: number }
   | { readonly type: "chain"; readonly of: Pipeline; readonly names: readonly string[]; readonly at: number };
 
@@ -44,6 +47,7 @@ export interface Pipeline {
   readonly declares: boolean;
   readonly calls: readonly Call[];
   readonly text: string;
+  readonly at: number;
 }
 
 /** `start` is the offset of the text, or of the action's `{{`. */
@@ -84,6 +88,10 @@ export function parseTemplates(
 
 export const lineAt = (source: string, at: number): number => source.slice(0, at).split("\n").length;
 
+/** An empty template, such as a file that has only definitions, replaces no other of its name. */
+export const isEmptyTemplate = ({ nodes }: Pick<Template, "nodes">): boolean =>
+  nodes.every((node) => node.type === "text" && node.text.trim() === "");
+
 const BLOCKS = ["if", "with", "range"] as const;
 type Block = (typeof BLOCKS)[number];
 
@@ -95,7 +103,7 @@ class TemplateParser {
   readonly #functions: ReadonlySet<string>;
   readonly #tokens: readonly Token[];
   readonly #file: string;
-  readonly #found: Template[] = [];
+  readonly #found = new Map<string, Template>();
   #variables: string[] = ["$"];
   #at = 0;
   #loops = 0;
@@ -107,18 +115,30 @@ class TemplateParser {
     this.#source = source;
     this.#file = file;
     this.#functions = functions;
-    this.#tokens = tokenize(source, (message, at, cause) => this.#error(message, at, cause ?? at));
+    this.#tokens = tokenize(source);
   }
 
   parse(): readonly Template[] {
     const { nodes, end } = this.#nodes();
-    if (end !== "") throw this.#error(`unexpected {{${end}}}`, this.#peek().at);
+    if (end !== "") throw this.#error(`unexpected {{${end}}}`, this.#start);
     this.#define(this.#file, nodes);
-    return this.#found;
+    return [...this.#found.values()];
   }
 
   #define(name: string, nodes: readonly TemplateNode[]): void {
-    this.#found.push({ name, file: this.#file, source: this.#source, nodes });
+    const earlier = this.#found.get(name);
+    if (earlier === undefined || isEmptyTemplate(earlier))
+      this.#found.set(name, { name, file: this.#file, source: this.#source, nodes });
+    else if (!isEmptyTemplate({ nodes }))
+      throw this.#error(`template: multiple definition of template ${goQuote(name)}`, this.#start);
+  }
+
+  #unexpected({ type, text, at }: Token, context: string): TemplateError {
+    if (type !== "error") return this.#error(`unexpected ${shown(type, text)} in ${context}`, at);
+    const line = lineAt(this.#source, this.#start);
+    if (line === lineAt(this.#source, at)) return this.#error(text, at);
+    const where = text.endsWith(" action") ? "started" : "in action started";
+    return this.#error(`${text} ${where} at ${this.#file}:${line}`, at);
   }
 
   /** @param cause where the mistake is, if Go's message names another place */
@@ -148,14 +168,16 @@ class TemplateParser {
   }
 
   #next(): Token {
-    return this.#tokens[this.#at++] as Token;
+    const token = this.#peek();
+    if (this.#at < this.#tokens.length - 1) this.#at++;
+    return token;
   }
 
   #skipSpace(): void {
     while (this.#peek().type === "space") this.#at++;
   }
 
-  /** Parses up to `end`, `else` or EOF, and returns the nodes and the terminator. */
+  /** Parses up to `end`, `else` or EOF, and returns the nodes and the terminator. `else if` is left at its `if`. */
   #nodes(): { nodes: TemplateNode[]; end: string } {
     const nodes: TemplateNode[] = [];
     for (;;) {
@@ -166,72 +188,84 @@ class TemplateParser {
         continue;
       }
       this.#start = token.at;
-      this.#skipSpace();
-      const word = this.#peek();
-      if (word.type === "word" && (word.text === "end" || word.text === "else")) {
-        this.#at++;
-        return { nodes, end: word.text };
+      if (token.type === "error") throw this.#unexpected(token, "input");
+      const end = this.#keyword(["end", "else"]);
+      if (end !== undefined) {
+        this.#skipSpace();
+        if (end === "end" || !["if", "with"].includes(this.#peek().text)) this.#close(end);
+        return { nodes, end };
       }
-      if (word.type === "word" && word.text === "define") this.#definition();
-      else nodes.push(this.#node(word));
+      if (this.#depth === 0 && this.#keyword(["define"]) !== undefined) this.#definition();
+      else nodes.push(this.#node());
     }
   }
 
-  #node(word: Token): TemplateNode {
-    if (word.type === "word" && (BLOCKS as readonly string[]).includes(word.text)) {
-      this.#at++;
-      return this.#nested(() => this.#block(word.text as Block));
+  /** Takes the next word, if it is one of these. */
+  #keyword<T extends string>(words: readonly T[]): T | undefined {
+    this.#skipSpace();
+    const { type, text } = this.#peek();
+    const word = words.find((one) => type === "keyword" && one === text);
+    if (word !== undefined) this.#at++;
+    return word;
+  }
+
+  #node(): TemplateNode {
+    const block = this.#keyword(BLOCKS);
+    if (block !== undefined) return this.#nested(() => this.#block(block));
+    const jump = this.#keyword(["break", "continue"] as const);
+    if (jump !== undefined) {
+      this.#close(`{{${jump}}}`);
+      if (this.#loops === 0) throw this.#error(`{{${jump}}} outside {{range}}`, this.#start);
+      return { type: jump, start: this.#start };
     }
-    if (word.type === "word" && (word.text === "break" || word.text === "continue")) {
-      this.#at++;
-      if (this.#loops === 0) throw this.#error(`{{${word.text}}} outside {{range}}`, word.at);
-      this.#close(word.text);
-      return { type: word.text, start: this.#start };
-    }
-    if (word.type === "word" && (word.text === "template" || word.text === "block")) {
-      this.#at++;
-      return this.#template(word.text);
-    }
-    const pipeline = this.#pipeline("command");
-    this.#close("command");
-    return { type: "action", pipeline, start: this.#start };
+    const call = this.#keyword(["template", "block"] as const);
+    if (call !== undefined) return this.#template(call);
+    return { type: "action", pipeline: this.#pipeline("command"), start: this.#start };
+  }
+
+  #literal({ text, at }: Token): unknown {
+    return literalValue(text, (message) => {
+      throw this.#error(message, at);
+    });
   }
 
   /** Parses a quoted template name. */
   #templateName(context: string): string {
     this.#skipSpace();
     const token = this.#next();
-    if (typeof token.value !== "string")
-      throw this.#error(`unexpected ${shown(token)} in ${context}`, token.at);
-    return token.value;
+    if (token.type !== "literal" || !/^["`]/.test(token.text)) throw this.#unexpected(token, context);
+    return String(this.#literal(token));
   }
 
   /** Parses `template "name" .`, or `block`, which also defines the template. */
   #template(type: "template" | "block"): TemplateNode {
-    const start = this.#start;
-    const { at } = this.#peek();
-    const name = this.#templateName(`${type} clause`);
+    const [start, context] = [this.#start, `${type} clause`];
     this.#skipSpace();
-    const pipeline = this.#peek().type === "close" ? undefined : this.#pipeline(type);
-    this.#close(type);
-    if (type === "block") this.#body(name);
-    return { type: "template", name, at, start, ...(pipeline === undefined ? {} : { pipeline }) };
+    const { at } = this.#peek();
+    const name = this.#templateName(context);
+    this.#skipSpace();
+    if (type === "template" && this.#peek().type === "close") {
+      this.#at++;
+      return { type, name, at, start };
+    }
+    const pipeline = this.#pipeline(context);
+    if (type === "block") this.#body(name, context);
+    return { type: "template", name, at, start, pipeline };
   }
 
   #definition(): void {
-    this.#at++;
     const name = this.#templateName("define clause");
     this.#close("define clause");
-    this.#body(name);
+    this.#body(name, "define clause");
   }
 
   /** Parses a named template's body, which cannot access outer variables. */
-  #body(name: string): void {
+  #body(name: string, context: string): void {
     const start = this.#start;
     const [variables, loops] = [this.#variables, this.#loops];
     [this.#variables, this.#loops] = [["$"], 0];
     const { nodes, end } = this.#nested(() => this.#nodes());
-    this.#end(end, start);
+    this.#end(end, start, `unexpected {{else}} in ${context}`);
     [this.#variables, this.#loops] = [variables, loops];
     this.#define(name, nodes);
   }
@@ -240,125 +274,113 @@ class TemplateParser {
     const start = this.#start;
     const scope = this.#variables.length;
     const pipeline = this.#pipeline(type);
-    this.#close(type);
     if (type === "range") this.#loops++;
     const { nodes: body, end } = this.#nodes();
     if (type === "range") this.#loops--;
     if (end === "") throw this.#error("unexpected EOF", this.#source.length, start);
-    const otherwise = end === "else" ? this.#otherwise(start) : [];
-    if (end === "end") this.#close("end");
+    const otherwise = end === "else" ? this.#otherwise(type, start) : [];
     this.#variables.length = scope;
     return { type, pipeline, body, otherwise, start };
   }
 
-  /** Parses an `else` branch up to its `end`. */
-  #otherwise(start: number): readonly TemplateNode[] {
-    this.#skipSpace();
-    const word = this.#peek();
-    if (word.type === "word" && (word.text === "if" || word.text === "with")) {
-      this.#at++;
-      const type = word.text;
+  /** Parses an `else` branch up to its `end`. Only `if` continues with `else if`, and `with` with `else with`. */
+  #otherwise(type: Block, start: number): readonly TemplateNode[] {
+    if (type !== "range" && this.#keyword([type]) !== undefined)
       return [this.#nested(() => this.#block(type))];
-    }
-    this.#close("else");
+    if (this.#peek().type === "keyword") throw this.#unexpected(this.#peek(), "input");
     const { nodes, end } = this.#nodes();
-    this.#end(end, start);
+    this.#end(end, start, "expected end; found {{else}}");
     return nodes;
   }
 
-  /** Parses the `end` of the block that begins at `start`. */
-  #end(found: string, start: number): void {
+  /** Checks the terminator of the block that begins at `start`. */
+  #end(found: string, start: number, messageForElse: string): void {
     if (found === "") throw this.#error("unexpected EOF", this.#source.length, start);
-    if (found !== "end") throw this.#error("unexpected {{else}}", this.#peek().at);
-    this.#close("end");
+    if (found !== "end") throw this.#error(messageForElse, this.#start);
   }
 
   #close(context: string): void {
     this.#skipSpace();
     const token = this.#next();
-    if (token.type !== "close") throw this.#error(`unexpected ${shown(token)} in ${context}`, token.at);
+    if (token.type !== "close") throw this.#unexpected(token, context);
   }
 
-  #pipeline(context: string): Pipeline {
+  /** Parses a pipeline and the token that ends it. */
+  #pipeline(context: string, end: "close" | ")" = "close"): Pipeline {
     this.#skipSpace();
-    const from = this.#peek().at;
+    const { at } = this.#peek();
     const { variables, declares } = this.#declaration(context);
     const calls: Call[] = [];
-    for (;;) {
-      this.#skipSpace();
-      const token = this.#peek();
-      if (token.type === "close" || token.type === ")") break;
-      if (calls.length > 0) {
-        if (token.type !== "|") throw this.#error(`unexpected ${shown(token)} in ${context}`, token.at);
-        this.#at++;
-      }
-      calls.push(this.#call(context));
+    for (this.#skipSpace(); this.#peek().type !== end; this.#skipSpace()) {
+      if (!TERMS.has(this.#peek().type)) throw this.#unexpected(this.#peek(), context);
+      calls.push(this.#call());
     }
-    if (calls.length === 0) throw this.#error(`missing value for ${context}`, this.#peek().at);
-    return { variables, declares, calls, text: this.#source.slice(from, this.#peek().at).trim() };
+    const last = this.#next();
+    if (calls.length === 0) throw this.#error(`missing value for ${context}`, last.at);
+    const stage = calls.findIndex(([head], i) => i > 0 && (head?.type === "literal" || head?.type === "dot"));
+    if (stage > 0) throw this.#error(`non executable command in pipeline stage ${stage + 1}`, last.at);
+    return { variables, declares, calls, at, text: this.#source.slice(at, last.at).replace(/-$/, "").trim() };
   }
 
   #declaration(context: string): { variables: readonly string[]; declares: boolean } {
-    const start = this.#at;
     const variables: string[] = [];
     while (this.#peek().type === "variable") {
-      variables.push(this.#next().text);
+      const start = this.#at;
+      const { text } = this.#next();
       this.#skipSpace();
-      const token = this.#peek();
-      if (token.type === ":=" || token.type === "=") {
-        this.#at++;
-        if (token.type === ":=") this.#variables.push(...variables);
-        return { variables, declares: token.type === ":=" };
+      const { type, at } = this.#next();
+      if (type !== ":=" && type !== "=" && type !== ",") {
+        this.#at = start;
+        break;
       }
-      if (token.type !== "," || context !== "range" || variables.length > 1) break;
-      this.#at++;
+      variables.push(text);
+      this.#variables.push(text);
+      if (type !== ",") return { variables, declares: type === ":=" };
+      if (context !== "range" || variables.length > 1)
+        throw this.#error(`too many declarations in ${context}`, at);
       this.#skipSpace();
+      if (!["variable", "close"].includes(this.#peek().type))
+        throw this.#error("range can only initialize variables", at);
     }
-    this.#at = start;
-    return { variables: [], declares: false };
+    return { variables, declares: true };
   }
 
-  #call(context: string): Call {
+  /** Parses a call, and the `|` after it. */
+  #call(): Call {
     const terms: Expression[] = [];
-    for (;;) {
-      this.#skipSpace();
-      const token = this.#peek();
-      if (token.type === "close" || token.type === ")" || token.type === "|") break;
-      terms.push(this.#term(context));
+    for (; ; this.#skipSpace()) {
+      if (TERMS.has(this.#peek().type)) terms.push(this.#term());
       const after = this.#peek();
-      if (after.type !== "space" && after.type !== "close" && after.type !== ")" && after.type !== "|") {
-        throw this.#error(`unexpected ${shown(after)} in operand`, after.at);
-      }
+      if (after.type === "space") continue;
+      if (after.type === "|") this.#at++;
+      else if (after.type !== "close" && after.type !== ")") throw this.#unexpected(after, "operand");
+      return terms;
     }
-    if (terms.length === 0) throw this.#error(`missing value for ${context}`, this.#peek().at);
-    return terms;
   }
 
-  #term(context: string): Expression {
+  #term(): Expression {
     const token = this.#next();
-    const { at } = token;
-    switch (token.type) {
-      case ".":
-        return { type: "dot", at };
-      case "field":
-        return { type: "field", at: this.#chainAt(at), names: [token.text, ...this.#names()] };
-      case "variable":
-        if (!this.#variables.includes(token.text))
-          throw this.#error(`undefined variable "${token.text}"`, at);
-        return { type: "variable", name: token.text, at: this.#chainAt(at), names: this.#names() };
-      case "literal":
-        return { type: "literal", value: token.value, at };
-      case "word":
-        if (!this.#functions.has(token.text)) throw this.#error(`function "${token.text}" not defined`, at);
-        return { type: "function", name: token.text, at };
-      case "(": {
-        const of = this.#nested(() => this.#pipeline("parenthesized pipeline"));
-        if (this.#next().type !== ")") throw this.#error("unclosed left paren", at);
-        return { type: "chain", of, names: this.#names(), at };
-      }
-      default:
-        throw this.#error(`unexpected ${shown(token)} in ${context}`, at);
+    const { type, text, at } = token;
+    if (type === "field") return { type, at: this.#chainAt(at), names: [text.slice(1), ...this.#names()] };
+    if (type === "variable") {
+      if (!this.#variables.includes(text)) throw this.#error(`undefined variable "${text}"`, at);
+      return { type, name: text, at: this.#chainAt(at), names: this.#names() };
     }
+    if (type === "(") {
+      const of = this.#nested(() => this.#pipeline("parenthesized pipeline", ")"));
+      return { type: "chain", of, at: this.#chainAt(of.at), names: this.#names() };
+    }
+    const hasFields = this.#peek().type === "field";
+    if (type === "word") {
+      if (!this.#functions.has(text)) throw this.#error(`function "${text}" not defined`, at);
+      const name: Expression = { type: "function", name: text, at };
+      const of = { variables: [], declares: false, calls: [[name]], text, at };
+      return hasFields ? { type: "chain", of, at, names: this.#names() } : name;
+    }
+    const term: Expression =
+      type === "." ? { type: "dot", at } : { type: "literal", value: this.#literal(token), text, at };
+    if (hasFields) throw this.#error(`unexpected . after term ${goQuote(text)}`, at);
+    return term;
   }
 
   /** Go reports a field chain's position as that of its second part. */
@@ -369,12 +391,24 @@ class TemplateParser {
 
   #names(): string[] {
     const names: string[] = [];
-    while (this.#peek().type === "field") names.push(this.#next().text);
+    while (this.#peek().type === "field") names.push(this.#next().text.slice(1));
     return names;
   }
 }
 
-function shown(token: Token): string {
-  if (token.type === "eof") return "EOF";
-  return token.type === "close" ? '"}}"' : `"${token.type === "field" ? "." : ""}${token.text}"`;
+/** The tokens that can start a value. */
+const TERMS: ReadonlySet<Token["type"]> = new Set([
+  ".",
+  "(",
+  "field",
+  "literal",
+  "variable",
+  "word",
+] as const);
+
+function shown(type: Token["type"], text: string): string {
+  if (type === "keyword" || type === "." || text === "nil") return `<${text}>`;
+  return bytesOfText(text).length > 10
+    ? `${goQuote(Array.from(text).slice(0, 10).join(""))}...`
+    : goQuote(text);
 }

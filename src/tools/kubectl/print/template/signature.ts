@@ -14,6 +14,10 @@ export interface Signature {
 /** The type of a value that a template has computed: a number is an `int`, and a bigint is an `int64`. */
 export const typeName = (value: unknown): string => (Number.isInteger(value) ? "int" : goType(value));
 
+/** An `int` stays a bigint if a number would lose digits. */
+export const goInt = (value: bigint): number | bigint =>
+  Number.isSafeInteger(Number(value)) ? Number(value) : value;
+
 /** Turns an int64 into an int, for the operations that take integers of any size. */
 export const narrowed = (value: unknown): unknown => (typeof value === "bigint" ? Number(value) : value);
 

@@ -37,6 +37,12 @@ describe("Go templates", () => {
     ['a {{- /* c */ -}} b {{- "c" }} d', "abc d"],
     ['{{`raw`}}{{print 1 2 "x"}}{{html "<"}}', "raw1 2x&lt;"],
     ["{{0x1p4}} {{0x3p-1}} {{-0x1p-2}} {{-0x10}} {{0x1p-2000}}", "16 1.5 -0.25 -16 0"],
+    [
+      "{{'ö'}} {{'\\n'}} {{017}} {{0b11}} {{1_000}} {{9007199254740993}}",
+      "246 10 15 3 1000 9007199254740993",
+    ],
+    ['{{"\\101\\xc3\\xa4\\U0001F680"}}{{`a\r\nb`}}', "Aä🚀a\nb"],
+    ['{{slice "Größe" 0 4}} {{index "ö" 1}} {{printf "%3s|%x" "🚀" "ö"}}', "Grö 182   🚀|c3b6"],
   ])("%s", (template, text) => {
     expect(run(template)).toBe(text);
   });
@@ -48,6 +54,11 @@ describe("Go templates", () => {
     ["{{$x}}", 'template: output:1: undefined variable "$x"'],
     ["a\n{{}}", "template: output:2: missing value for command"],
     ["{{end}}", "template: output:1: unexpected {{end}}"],
+    ["{{'abc'}}", "template: output:1: malformed character constant: 'abc'"],
+    ["{{.my-key}}", "template: output:1: bad character U+002D '-'"],
+    ['{{"\\d"}}', "template: output:1: invalid syntax"],
+    ["{{500m}}", 'template: output:1: bad number syntax: "500m"'],
+    ["{{.kind\n", "template: output:2: unclosed action started at output:1"],
   ])("fails to parse %j", (template, message) => {
     expect(() => run(template)).toThrow(expect.objectContaining({ message }));
   });

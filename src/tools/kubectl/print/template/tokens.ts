@@ -1,6 +1,6 @@
 /** The lexer for Go templates (Go `text/template/parse/lex.go`). */
 import { trimEnd } from "../../../../shared/text/trim";
-import { GoFloat } from "../../../../kubernetes/api/notation/go-float";
+import { goQuote } from "../../cli/quote";
 
 export interface Token {
   readonly type:
@@ -11,7 +11,9 @@ export interface Token {
     | "field"
     | "variable"
     | "word"
+    | "keyword"
     | "literal"
+    | "sign"
     | "."
     | "("
     | ")"
@@ -19,133 +21,139 @@ export interface Token {
     | ","
     | "="
     | ":="
+    | "error"
     | "eof";
+  /** As written, or the message of an error. */
   readonly text: string;
   readonly at: number;
-  readonly value?: unknown;
 }
 
-/** Caps hex float exponents at about twice the float64 exponent range. */
-const MAX_DOUBLINGS = 4200;
-
-/** `1e6`, `1.0` and `0x1p60` are floats. */
-function numberOf(text: string): unknown {
-  const [, sign, digits, power] = /^([-+]?)(0x[^p]+)(?:p(.+))?$/i.exec(text) ?? [];
-  if (digits !== undefined) {
-    let number = Number(digits) * (sign === "-" ? -1 : 1);
-    if (power === undefined) return number;
-    const doublings = Math.min(Math.abs(Number(power)), MAX_DOUBLINGS);
-    for (let n = 0; n < doublings; n++) number *= Number(power) < 0 ? 0.5 : 2;
-    return new GoFloat(number);
-  }
-  return /^[-+]?\d*\.|^[-+]?\d+[eE]/.test(text) ? new GoFloat(Number(text)) : Number(text);
-}
-
-type ErrorFactory = (message: string, at: number, cause?: number) => Error;
-
-export function tokenize(source: string, makeError: ErrorFactory): readonly Token[] {
+/** The last token is `eof`, or `error`. The parser reports that only if it finds no earlier mistake. */
+export function tokenize(source: string): readonly Token[] {
   const tokens: Token[] = [];
   let at = 0;
   let trimNext = false;
   for (;;) {
     const open = source.indexOf("{{", at);
     const end = open < 0 ? source.length : open;
-    const trims = open >= 0 && /^-\s/.test(source.slice(open + 2, open + 4));
+    const trims = open >= 0 && /^-[ \t\r\n]/.test(source.slice(open + 2, open + 4));
     let text = source.slice(at, end);
     if (trimNext) text = text.replace(/^[ \t\r\n]+/, "");
     const start = end - text.length;
     if (trims) text = trimEnd(text, " \t\r\n");
     if (text !== "") tokens.push({ type: "text", text, at: start });
     if (open < 0) break;
-    at = open + 2 + (trims ? 2 : 0);
-    const comment = /^\/\*.*?\*\/( -)?\}\}/s.exec(source.slice(at));
-    if (comment === null) {
+    at = open + (trims ? 4 : 2);
+    if (source.startsWith("/*", at)) at = skipComment(source, at, tokens);
+    else {
       tokens.push({ type: "open", text: "{{", at: open });
-      at = insideAction(source, at, tokens, makeError);
-      trimNext = source.slice(0, at).endsWith("-}}");
-    } else {
-      at += comment[0].length;
-      trimNext = comment[1] !== undefined;
+      at = readAction(source, at, tokens);
     }
+    if (tokens.at(-1)?.type === "error") return tokens;
+    trimNext = source[at - 3] === "-";
   }
   tokens.push({ type: "eof", text: "", at: source.length });
   return tokens;
 }
 
-type Rule = readonly [pattern: RegExp, type: Token["type"], value?: (text: string) => unknown];
+const CLOSE = /^(?:[ \t\r\n]-)?\}\}/;
 
-const RULES: readonly Rule[] = [
-  [/^(?:[ \t\r\n]+-(?=\}\}))/, "space"],
-  [/^[ \t\r\n]+/, "space"],
-  [/^:=/, ":="],
-  [/^=/, "="],
-  [/^\|/, "|"],
-  [/^,/, ","],
-  [/^\(/, "("],
-  [/^\)/, ")"],
-  [/^"(?:[^"\\\n]|\\.)*"/, "literal", goString],
-  [/^`[^`]*`/, "literal", (text) => text.slice(1, -1)],
-  [/^'(?:[^'\\\n]|\\.)+'/, "literal", (text) => goString(text).codePointAt(0)],
-  [/^[-+]?(?:0[xX][0-9a-fA-F]+(?:[pP][-+]?\d+)?|\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+)/, "literal", numberOf],
-  [/^\.[\p{L}\p{Nd}_]+/u, "field"],
-  [/^\./, "."],
-  [/^\$[\p{L}\p{Nd}_]*/u, "variable"],
-  [/^[\p{L}_][\p{L}\p{Nd}_]*/u, "word"],
-];
+/** @returns the offset after the comment's action */
+function skipComment(source: string, at: number, tokens: Token[]): number {
+  const end = source.indexOf("*/", at + 2);
+  const close = end < 0 ? undefined : CLOSE.exec(source.slice(end + 2))?.[0];
+  if (close !== undefined) return end + 2 + close.length;
+  tokens.push({
+    type: "error",
+    text: end < 0 ? "unclosed comment" : "comment ends before closing delimiter",
+    at,
+  });
+  return at;
+}
 
-const CONSTANTS: Readonly<Record<string, unknown>> = { true: true, false: false, nil: null };
-
-/** Tokenizes an action and returns the offset after it. */
-function insideAction(source: string, from: number, tokens: Token[], makeError: ErrorFactory): number {
-  let at = from;
-  for (;;) {
+/** @returns the offset after the action */
+function readAction(source: string, from: number, tokens: Token[]): number {
+  for (let at = from, depth = 0; ;) {
     const rest = source.slice(at);
-    if (rest.startsWith("}}")) {
-      tokens.push({ type: "close", text: "}}", at });
-      return at + 2;
+    const close = CLOSE.exec(rest)?.[0];
+    if (close !== undefined && depth === 0) {
+      tokens.push({ type: "close", text: "}}", at: at + close.length - 2 });
+      return at + close.length;
     }
-    if (rest === "") throw makeError("unclosed action", at, from);
-    const rule = RULES.find(([pattern]) => pattern.test(rest));
-    if (rule === undefined) throw makeError(badCharacter(rest), at, from);
-    const [pattern, type, value] = rule;
-    const text = (pattern.exec(rest) as RegExpExecArray)[0];
-    tokens.push(tokenOf(type, text, at, value));
+    const [type, text] = close === undefined ? scan(rest, depth) : failure("unclosed left paren");
+    tokens.push({ type, text, at });
+    if (type === "error") return at;
+    depth += Number(type === "(") - Number(type === ")");
     at += text.length;
   }
 }
 
-function tokenOf(type: Token["type"], text: string, at: number, value?: (text: string) => unknown): Token {
-  if (type === "word" && Object.hasOwn(CONSTANTS, text))
-    return { type: "literal", text, at, value: CONSTANTS[text] };
-  if (type === "field") return { type, text: text.slice(1), at };
-  return value === undefined ? { type, text, at } : { type, text, at, value: value(text) };
-}
+type Scanned = readonly [type: Token["type"], text: string];
 
-function badCharacter(rest: string): string {
-  if (rest.startsWith('"')) return "unterminated quoted string";
-  if (rest.startsWith("`")) return "unterminated raw quoted string";
-  if (rest.startsWith("'")) return "unterminated character constant";
-  const c = String.fromCodePoint(rest.codePointAt(0) ?? 0);
-  if (c === "-" || c === "+") return `illegal number syntax: "${c}"`;
-  if (c === "}") return 'unexpected "}" in operand';
-  const code = (c.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0");
-  return `unrecognized character in action: U+${code} '${c}'`;
-}
+const failure = (message: string): Scanned => ["error", message];
 
-const ESCAPES: Readonly<Record<string, string>> = {
-  n: "\n",
-  t: "\t",
-  r: "\r",
-  "0": "\0",
-  a: "\u0007",
-  b: "\b",
-  f: "\f",
-  v: "\v",
+const QUOTED: Readonly<Record<string, readonly [pattern: RegExp, name: string]>> = {
+  '"': [/^"[^"\\\n]*(?:\\[^\n][^"\\\n]*)*"/, "quoted string"],
+  "'": [/^'[^'\\\n]*(?:\\[^\n][^'\\\n]*)*'/, "character constant"],
+  "`": [/^`[^`]*`/, "raw quoted string"],
 };
 
-function goString(quoted: string): string {
-  return quoted.slice(1, -1).replace(/\\(u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)/gs, (_, escape: string) => {
-    if (/^[ux]./.test(escape)) return String.fromCodePoint(Number.parseInt(escape.slice(1), 16));
-    return ESCAPES[escape] ?? escape;
-  });
+/** @param depth the number of open parentheses */
+function scan(rest: string, depth: number): Scanned {
+  const [first] = rest;
+  if (first === undefined) return failure("unclosed action");
+  // The last space before `-}}` belongs to that mark.
+  const space = /^[ \t\r\n]+(?!-\}\})/.exec(rest)?.[0];
+  if (space !== undefined) return ["space", space];
+  const [pattern, name] = QUOTED[first] ?? [];
+  if (pattern !== undefined) {
+    const text = pattern.exec(rest)?.[0];
+    return text === undefined ? failure(`unterminated ${name}`) : ["literal", text];
+  }
+  if (/^(?:[-+]|\.?\d)/.test(rest)) return scanNumber(rest);
+  if (/[.$\p{L}\p{Nd}_]/u.test(first)) return scanName(rest);
+  if (first === ":") return rest[1] === "=" ? [":=", ":="] : failure("expected :=");
+  if (first === ")" && depth === 0) return failure("unexpected right paren");
+  if (first === "(" || first === ")" || first === "|" || first === "," || first === "=")
+    return [first, first];
+  return /[!-~]/.test(first)
+    ? ["sign", first]
+    : failure(`unrecognized character in action: ${unicodeName(first)}`);
+}
+
+/** Wider than Go's syntax of numbers, which `literals.ts` checks. */
+const NUMBER = new RegExp(
+  String.raw`^[-+]?(?:0x[\da-f_]*(?:\.[\da-f_]*)?(?:p[-+]?[\d_]*)?|0o[0-7_]*(?:\.[0-7_]*)?|0b[01_]*(?:\.[01_]*)?|` +
+    String.raw`[\d_]*(?:\.[\d_]*)?(?:e[-+]?[\d_]*)?)`,
+  "i",
+);
+
+function scanNumber(rest: string): Scanned {
+  let text = "";
+  // Only a complex number, such as `1+2i`, has a second part.
+  for (let part = 0; part === 0 || (part === 1 && /^[-+]/.test(rest.slice(text.length))); part++) {
+    text += NUMBER.exec(rest.slice(text.length))?.[0] ?? "";
+    if (rest[text.length] === "i") text += "i";
+    const letter = /^[\p{L}\p{Nd}_]/u.exec(rest.slice(text.length))?.[0] ?? "";
+    if (letter !== "" || (part === 1 && !text.endsWith("i")))
+      return failure(`bad number syntax: ${goQuote(text + letter)}`);
+  }
+  return ["literal", text];
+}
+
+const KEYWORDS = /^(?:block|break|continue|define|else|end|if|range|template|with)$/;
+
+function scanName(rest: string): Scanned {
+  const text = /^[.$]?[\p{L}\p{Nd}_]*/u.exec(rest)?.[0] ?? "";
+  const bad = /^(?!\}\})[^ \t\r\n.,|:()]/u.exec(rest.slice(text.length))?.[0];
+  if (bad !== undefined) return failure(`bad character ${unicodeName(bad)}`);
+  if (text.startsWith(".")) return [text === "." ? "." : "field", text];
+  if (text.startsWith("$")) return ["variable", text];
+  return [KEYWORDS.test(text) ? "keyword" : /^(?:true|false|nil)$/.test(text) ? "literal" : "word", text];
+}
+
+/** Go's `%#U`, which shows the character only if it is printable. */
+function unicodeName(char: string): string {
+  const code = (char.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0");
+  return /[\p{C}\p{Z}]/u.test(char) ? `U+${code}` : `U+${code} '${char}'`;
 }

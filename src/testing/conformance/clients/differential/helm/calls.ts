@@ -1,6 +1,7 @@
 /** Calls of template functions, to compare with real Helm. */
 import type { ParameterType } from "../../../../../tools/kubectl/print/template/signature";
 import { ALIASES, SIGNATURES } from "../../../../../world/helm/functions/signatures";
+import { table } from "./table";
 
 /** `.Values.int64` comes from `--set`. */
 export const VALUES = "text: ab\nfloat: 3\nbool: true\nlist: [b, c]\nmap: {a: d}\n";
@@ -124,3 +125,44 @@ toYamlPretty (dict "a" (list 1 (dict "b" (list "x")) (list 2)) "long" (repeat 30
 `
   .trim()
   .split("\n");
+
+/** Constants of each kind, and mistakes that Go's lexer and parser report. */
+export const SYNTAX: readonly string[] = table(String.raw`
+'a' ¦ 'ö' ¦ '🚀' ¦ '\n' ¦ '\'' ¦ '"' ¦ '\"' ¦ '\xff' ¦ '\101' ¦ '\u00e9' ¦ 'abc' ¦ '' ¦ '\q' ¦ 'a ¦ '\na'
+"\a\b\f\v\\\"" ¦ "\101\x41" ¦ "\xc3\xa4" ¦ "\xff" ¦ "\U0001F680" ¦ "\0" ¦ "\400" ¦ "\x4" ¦ "\ud800" ¦ "\'" ¦ "\." ¦ "a
+´a\n⏎b´ ¦ ´a␍⏎b´ ¦ ´a ¦ "a⏎b" ¦ "a"b ¦ "a".b ¦ "a""long enough to be cut" ¦ “a” ¦ 1 € ¦ a€ ¦ "größer" | first
+0 ¦ -0 ¦ +7 ¦ 017 ¦ 0_17 ¦ 0o17 ¦ 0O17 ¦ 0b11 ¦ -0X1f ¦ 0x_1E ¦ 1_000 ¦ 1_ ¦ 1__0 ¦ 08 ¦ 0b2 ¦ 0o8 ¦ 0x ¦ 0b ¦ 0b1.1
+1. ¦ .5 ¦ -.5e1 ¦ 08.5 ¦ 1_0.2_5 ¦ 1_.5 ¦ 1E3 ¦ 1e-7 ¦ 1e ¦ 1e999 ¦ 0x1.8p1 ¦ 0x.8p0 ¦ 0x1.8 ¦ 0x1p ¦ - ¦ +. ¦ 1.2.3 ¦ 5Gi
+9223372036854775807 | toString ¦ -9223372036854775808 | quote ¦ 18446744073709551616 ¦ 1+2 ¦ 1-a ¦ 1 - 2 ¦ 1 * 2
+.Values.my-key ¦ .Values.list[0] ¦ .Values.list.0 ¦ $a-b ¦ $a=1 ¦ .Values. ¦ .. ¦ .Values} ¦ .Values } ¦ a:b ¦ true.a
+(1 ¦ 1) ¦ () ¦ 1 | ¦ | 1 ¦ 1 || 2 ¦ 1 | 2 ¦ 1, 2 ¦ !true ¦ 1 == 1 ¦ nil ¦ if ¦ quote end ¦ quote(1) ¦ list.a ¦ (1 |)
+unknown 'abc' ¦ 1⏎| quote "a ¦ .Values.text 1 ¦ trunc 0x2 "abc" ¦ upper 0x2 ¦ 1 }}{{ $new = 2 ¦ 1 }}{{ $a, $b := 2
+1 }}{{/* a ¦ 1 }}{{/* a */  ¦ 1 }}{{ /* a */ ¦ 1 }}{{-1 ¦ 1 }}{{ else ¦ 1 }}{{ end 1 ¦ 1 }}{{ break ¦ 1 }}{{ template 'a'
+1 }}{{ if 1 }}{{ else }}{{ else ¦ 1 }}{{ with 1 }}{{ else if 1 }}{{ end ¦ 1 }}{{ if 1 }}{{ define "a" }}{{ end }}{{ end
+1 }}{{ range $a, 1 ¦ 1 }}{{ range "a" }}{{ end ¦ 1 }}{{ define "a" }}1{{ end }}{{ define "a" }}2{{ end
+`);
+
+const TEXT_CALLS = table(String.raw`
+upper ¦ lower ¦ title ¦ untitle ¦ swapcase ¦ camelcase ¦ snakecase ¦ kebabcase ¦ initials ¦ trim ¦ quote ¦ len
+nospace | quote
+trunc 3 ¦ trunc -2 ¦ substr 1 4 ¦ abbrev 6 ¦ abbrevboth 5 9 ¦ wrap 5 ¦ wrapWith 4 "|" ¦ trimAll "Gé🚀" ¦ replace "" "."
+splitList "" ¦ b64enc ¦ b32enc ¦ b64dec ¦ sha1sum ¦ adler32sum ¦ urlquery ¦ js ¦ html ¦ toYaml ¦ lt "\uffff"
+trunc 3 | quote ¦ trunc 3 | b64enc ¦ trunc 3 | upper ¦ trunc 3 | toYaml ¦ b64enc | b64dec ¦ printf "%20s|%-6.3[1]q|%[1]x"
+regexFind "^.{4}" ¦ regexMatch "^\\w+$" ¦ regexMatch "^\\pL+$" ¦ regexMatch "(?i)GRÖ" ¦ indent 1001 | len
+`);
+
+const TEXTS = table(String.raw`
+Größe ¦ école à PARIS ¦ İı ΟΔΟΣ ᾳ ¦ ǆa ﬁn აბ ¦ 🚀ab 日本語 x ¦ \u00a0a\u3000b\u200b\ufeff ¦ it's <a>=(b)*!
+HTTPServer2go ¦ _my--app_v2 Bld4Floor3rd ¦ a.-b 1A a+B ¦ __
+`);
+
+/** Each function for text, with texts whose bytes, characters and words differ. */
+export const callsOnText = (): string[] => [
+  ...TEXT_CALLS.map((call) => `list ${TEXTS.map((text) => `("${text}" | ${call})`).join(" ")}`),
+  ...table(String.raw`
+list (toYaml "a\u0085b") (trim "a\u0085") (index "ö" 1) (regexReplaceAll "." "ö🚀" "x") (regexSplit "" "ö🚀a" -1)
+list (b64dec "/w==" | b64enc) (b64dec "YQ=")
+printf "%05d|%+d|%x|%#o|%c|%q|%b|%.3d|% d" -42 1 255 8 246 246 5 7 1 ¦ printf "%s|%d|%5v|%!|%" .Values.list .Values.map true 1
+printf "%.2f|%.0f|%08.3f|%e|%g|%.3g|%.2s" 0.125 2.5 -1.5 1234.5 1e21 1234.5 1234.5
+`),
+];

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openClientHarness, type ClientHarness } from "../../client-harness";
 import { HAVE_CLIENTS, type ClientResult } from "../../programs";
 import { CHART, CHARTS, LINT_LINES, type Files } from "./charts";
-import { callsByType, EXPRESSIONS, VALUES, VARYING, wrongCounts } from "./calls";
+import { callsByType, callsOnText, EXPRESSIONS, SYNTAX, VALUES, VARYING, wrongCounts } from "./calls";
 import { PageShell } from "../page-shell";
 
 describe.skipIf(!HAVE_CLIENTS)("Helm", () => {
@@ -63,6 +63,14 @@ describe.skipIf(!HAVE_CLIENTS)("Helm", () => {
 
   it("evaluates expressions like real Helm", async () => {
     expect(await differencesIn(EXPRESSIONS)).toEqual([]);
+  });
+
+  it("reads constants and reports syntax errors like real Helm", async () => {
+    expect(await differencesIn(SYNTAX)).toEqual([]);
+  });
+
+  it("counts bytes and changes case like real Helm", async () => {
+    expect(await differencesIn(callsOnText())).toEqual([]);
   });
 
   it("knows the number of arguments of each function", async () => {
