@@ -58,8 +58,8 @@ export function membersOf(node: unknown, doc: Document): ReadonlyMap<string, Pai
     const key = resolved(pair.key, doc);
     if (isMergeKey(pair.key)) {
       const merged = resolved(pair.value, doc);
-      for (const from of isSeq(merged) ? merged.items : [merged])
-        for (const [name, member] of membersOf(from, doc)) if (!members.has(name)) members.set(name, member);
+      for (const from of isSeq(merged) ? merged.items.toReversed() : [merged])
+        for (const [name, member] of membersOf(from, doc)) members.set(name, member);
     } else if (isScalar(key)) members.set(String(scalarValue(key, "")), pair);
   }
   return members;

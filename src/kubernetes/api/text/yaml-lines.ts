@@ -44,7 +44,7 @@ export function yamlLines(text: string): YamlLines {
 /** Where go-yaml stops. For some errors, its message names the line before. */
 export function yamlErrorLine(text: string): number {
   const { parsed, refusal } = inspectYaml(text);
-  const error = goYamlError(text, parsed?.doc.errors ?? []);
+  const error = goYamlError(parsed?.text ?? text, parsed?.doc.errors ?? []);
   if (error !== undefined) return error.line + 1;
   const start = startOf(refusal?.node) ?? 0;
   return rangesIn(parsed?.text ?? text)(start).line;

@@ -1,4 +1,5 @@
 import type { YAMLError } from "yaml";
+import { misplacedTab, NO_TOKEN } from "./yaml-tabs";
 
 /** An error and its source: the scanner counts lines from one, the parser from zero. */
 interface GoYamlError {
@@ -11,6 +12,10 @@ interface GoYamlError {
 export function goYamlError(text: string, errors: readonly YAMLError[]): GoYamlError | undefined {
   const found = errors.filter(({ code }) => code !== "MULTIPLE_DOCS");
   const [first] = found;
+  const tab = misplacedTab(text);
+  const line = lineOf(text, tab?.pos[0] ?? 0);
+  if (tab !== undefined && (first === undefined || line <= lineOf(text, first.pos[0])))
+    return { of: "scanner", line, what: tab.message };
   if (first === undefined) return undefined;
   // Among several errors at one position, prefer the one that names the offending token.
   const same = found.filter(({ pos }) => pos[0] === first.pos[0]);
@@ -32,7 +37,6 @@ const SPECIFIC_CODES: ReadonlySet<string> = new Set([
   "TAB_AS_INDENT",
   "UNEXPECTED_TOKEN",
 ]);
-const NO_TOKEN = "found character that cannot start any token";
 
 function toGoYamlError(text: string, { code, message, pos: [at] }: YAMLError): GoYamlError {
   const here = lineOf(text, at);
@@ -40,9 +44,6 @@ function toGoYamlError(text: string, { code, message, pos: [at] }: YAMLError): G
   const parser = (what: string, line = here): GoYamlError => ({ of: "parser", line, what });
   switch (code) {
     case "TAB_AS_INDENT":
-      return scanner(
-        endsInPlain(text.slice(0, at)) ? "found a tab character that violates indentation" : NO_TOKEN,
-      );
     case "BAD_SCALAR_START":
       return scanner(NO_TOKEN);
     case "BAD_ALIAS":
@@ -82,12 +83,6 @@ function lineOf(text: string, at: number): number {
 function lineOfColon(text: string, from: number): number {
   const colon = text.slice(from).search(/:(?:\s|$)/);
   return lineOf(text, colon < 0 ? text.length : from + colon);
-}
-
-/** Whether the text ends in a plain scalar, which may continue on the next line. */
-function endsInPlain(text: string): boolean {
-  const line = text.trimEnd().split("\n").at(-1) ?? "";
-  return line !== "" && !/(?:^|\s)#|["'}\]:]$/.test(line);
 }
 
 /** An open block collection and its indentation. */

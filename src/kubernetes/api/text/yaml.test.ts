@@ -4,6 +4,15 @@ import { readYaml } from "./yaml";
 it.each([
   ["a: b\n\tc: d\n", "line 2: found a tab character that violates indentation"],
   ["a:\n\tb: c\n", "line 2: found character that cannot start any token"],
+  ["a:\n  b: c\n\t\n  d: e\n", "line 3: found a tab character that violates indentation"],
+  ["a: 'b'\n \t# c\n", "line 2: found character that cannot start any token"],
+  ["a:\n- \tb\n", "line 2: found character that cannot start any token"],
+  ["a: [\n\t1\n\t]\n", "line 3: found a tab character that violates indentation"],
+  ["a: |\n  \tb\n", "line 2: found a tab character where an indentation space is expected"],
+  ["a:\n  : b\n", "line 1: did not find expected key"],
+  ["a:\n  <<: 1\n", "map merge requires map or sequence of maps as the value"],
+  ["a: !!int 1.5\n", "cannot decode !!float `1.5` as a !!int"],
+  ["a: !!binary aGk\n", "!!binary value contains invalid base64 data"],
   ["a: {{ .x }}\n", 'invalid map key: map[interface {}]interface {}{".x":interface {}(nil)}'],
   ["a:\n  {{- include . | indent 2 }}\n", "line 1: did not find expected node content"],
   ["a: {b: c\nd: e\n", "line 1: did not find expected ',' or '}'"],
@@ -33,6 +42,16 @@ it.each([
   ["a:\n  b: [\nc, d\n]\n", { a: { b: ["c", "d"] } }],
 ])("allows closing quotes and brackets at any indentation: %j", (text, value) => {
   expect(readYaml(text)).toMatchObject({ ok: true, value });
+});
+
+it.each([
+  ["a:\tb\t# c\nd: e\n \t\nf: |\n  g\n  \th\n", { a: "b", d: "e", f: "g\n\th\n" }],
+  ['{\n\t"a": [\n\t\t1\n\t]\n}\n', { a: [1] }],
+  ['a: "1"# c\nb: [2]#d\nc: |#e\n  f\n', { a: "1", b: [2], c: "f\n" }],
+  ["a: 1\n<<: [{a: 2}, {a: 3, b: 3, c: 3}]\nc: 4\n", { a: 2, b: 3, c: 4 }],
+  ["[!!int '80', !!bool 'yes', !!float 1, !!str 1, !x 1, !!binary aGk=]", [80, true, 1, "1", "1", "hi"]],
+])("reads tabs, comments, merges and tags as go-yaml does: %j", (text, value) => {
+  expect(readYaml(text)).toEqual({ ok: true, value, duplicates: [] });
 });
 
 it("preserves keys named like Object.prototype properties", () => {

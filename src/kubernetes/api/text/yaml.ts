@@ -14,8 +14,11 @@ import {
 } from "yaml";
 import { assertDefined } from "../../../shared/assert";
 import { MAX_DEPTH, MaxDepthError, shallowYamlTokens } from "../../../shared/data/max-depth";
+import { isRecord } from "../../../shared/data/record";
+import { decodeBytes, fromUtf8 } from "../../../shared/encoding/base64";
 import { numberProblem } from "./json";
 import { yamlProblem } from "./yaml-problem";
+import { DEEP } from "./yaml-tabs";
 import { resolvePlain } from "../../../shared/text/yaml-scalar";
 
 export type Read =
@@ -28,7 +31,7 @@ export type Read =
   | { readonly ok: false; readonly error: string };
 
 /** The reason why a well-formed document has no JSON value. */
-export type Refusal = "depth" | "aliasing" | "unknown-alias" | "number" | "key";
+export type Refusal = "depth" | "aliasing" | "unknown-alias" | "number" | "key" | "type";
 
 export interface InspectedYaml {
   readonly read: Read;
@@ -53,7 +56,7 @@ export function inspectYaml(source: string): InspectedYaml {
   let parsed: ParsedYaml | undefined;
   try {
     parsed = parseYaml(text);
-    const problem = yamlProblem(text, parsed.doc.errors);
+    const problem = yamlProblem(parsed.text, parsed.doc.errors);
     if (problem !== undefined) return { read: { ok: false, error: `yaml: ${problem}` }, parsed };
     const duplicates = new Set<string>();
     const reading = { ...parsed, duplicates, read: 0, aliased: 0, aliases: 0 };
@@ -70,6 +73,7 @@ const SETTINGS = {
   schema: "failsafe",
   uniqueKeys: false,
   merge: false,
+  resolveKnownTags: false,
   strict: true,
   logLevel: "silent",
 } as const;
@@ -77,11 +81,15 @@ const SETTINGS = {
 function firstDocument(text: string): Document {
   const tokens = shallowYamlTokens(new Lexer().lex(text), new Parser());
   const [first] = new Composer(SETTINGS).compose(tokens, true, text.length);
-  return assertDefined(first);
+  const doc = assertDefined(first);
+  // go-yaml needs no space before a comment that follows a quote or a bracket.
+  doc.errors = doc.errors.filter(
+    ({ code, pos: [at] }) =>
+      code !== "MISSING_CHAR" || !/^["'[\]{},|>+\d-]#/.test(text.slice(at - 1, at + 1)),
+  );
+  return doc;
 }
 
-/** Deeper than any realistic indentation. */
-const DEEP = " ".repeat(200);
 /** Each under-indented value that is repaired costs a reparse, so beyond this many the error is reported. */
 const MAX_REINDENTS = 100;
 const UNDER_INDENTED = /^Missing closing (["'])quote|^Flow .* sufficiently indented and end with a ([}\]])/;
@@ -182,9 +190,27 @@ function valueOf(node: unknown, reading: Reading, path: string, depth: number): 
   return isMap(node) ? mapOf(node, reading, path, depth) : null;
 }
 
+/** The type that go-yaml finds for a plain scalar. */
+function typeOf(text: string): string {
+  const value = resolvePlain(text);
+  if (typeof value === "number") return /^[-+]?(?:0x.*|[^.e]*)$/i.test(text) ? "int" : "float";
+  return value === null ? "null" : typeof value === "boolean" ? "bool" : "str";
+}
+
 export function scalarValue(node: Scalar, path: string): unknown {
-  if (node.type !== "PLAIN" || node.tag !== undefined) return node.value ?? "";
   const text = (node.source ?? node.value ?? "") as string;
+  const tag = /^tag:yaml\.org,2002:(binary|bool|float|int|null)$/.exec(node.tag ?? "")?.[1];
+  if (tag === undefined && (node.type !== "PLAIN" || node.tag !== undefined)) return node.value ?? "";
+  if (tag === "binary") {
+    const bytes = decodeBytes(text.replaceAll("\n", ""));
+    if (bytes === undefined)
+      throw new Unreadable("!!binary value contains invalid base64 data", "type", node);
+    // JSON replaces bytes that are not UTF-8.
+    return fromUtf8(bytes) ?? bytes.map((byte) => String.fromCharCode(byte < 0x80 ? byte : 0xff_fd)).join("");
+  }
+  const type = tag && typeOf(text);
+  if (type !== tag && (tag !== "float" || type !== "int"))
+    throw new Unreadable(`cannot decode !!${type} \`${text}\` as a !!${tag}`, "type", node);
   const value = resolvePlain(text);
   if (typeof value !== "number") return value;
   if (!Number.isFinite(value)) throw new Unreadable(`json: unsupported value: ${text}`, "number", node);
@@ -198,16 +224,19 @@ function mapOf(node: YAMLMap, reading: Reading, path: string, depth: number): un
   const own = new Set<string>();
   for (const { key, value } of node.items) {
     if (isMergeKey(key)) {
-      const content = valueOf(value, reading, path, depth + 1);
-      for (const from of Array.isArray(content) ? content : [content]) {
-        for (const [k, v] of Object.entries((from ?? {}) as object)) if (!made.has(k)) made.set(k, v);
+      // A merge overrides the keys above it. In a list, the first map wins.
+      for (const from of isSeq(value) ? value.items.toReversed() : [value]) {
+        const content = valueOf(from, reading, path, depth + 1);
+        if (!isRecord(content))
+          throw new Unreadable("map merge requires map or sequence of maps as the value", "type", key);
+        for (const [k, v] of Object.entries(content)) made.set(k, v);
       }
       continue;
     }
     if (node.flow === true && isScalar(key) && key.type === "PLAIN" && isBroken(key, reading.text)) {
       throw new Unreadable("did not find expected ',' or '}'", "key", key);
     }
-    const name = keyText(valueOf(key, reading, path, depth + 1), key);
+    const name = keyText(valueOf(key, reading, path, depth + 1), key, reading.text);
     const at = path === "" ? name : `${path}.${name}`;
     if (own.has(name)) reading.duplicates.add(at);
     own.add(name);
@@ -226,9 +255,13 @@ export function isMergeKey(key: unknown): boolean {
 }
 
 /** Converts a number or boolean key to a string, as JSON requires. */
-function keyText(key: unknown, node: unknown): string {
-  if (typeof key === "object" && key !== null)
-    throw new Unreadable(`invalid map key: ${goSyntax(key)}`, "key", node);
+function keyText(key: unknown, node: unknown, text: string): string {
+  if (key === null && isScalar(node) && node.source === "") {
+    const line = text.slice(0, node.range?.[0]).split("\n").length - 1;
+    throw new Unreadable(`${line === 0 ? "" : `line ${line}: `}did not find expected key`, "key", node);
+  }
+  if (key === null) throw new Unreadable("unsupported map key of type: %!s(<nil>), key: <nil>", "type", node);
+  if (typeof key === "object") throw new Unreadable(`invalid map key: ${goSyntax(key)}`, "key", node);
   return String(key);
 }
 

@@ -2,6 +2,7 @@
 import { repeatedKeys } from "../../../kubernetes/api/text/repeated-keys";
 import type { SourceDocument } from "../../../kubernetes/api/text/source-documents";
 import type { RangeAt } from "../../../kubernetes/api/text/source-lines";
+import { misplacedTab } from "../../../kubernetes/api/text/yaml-tabs";
 import type { ManifestProblem, SourceRange } from "../../../shared/contracts/manifests";
 import type { SyntaxDetail } from "../../../shared/contracts/syntax-fault";
 import { MAX_DEPTH } from "../../../shared/data/max-depth";
@@ -38,6 +39,7 @@ const problemsOf = (
 function refusalFault({ reason }: NonNullable<SourceDocument["refusal"]>): SyntaxDetail {
   if (reason === "depth") return { type: "too-deep", limit: MAX_DEPTH };
   if (reason === "aliasing") return { type: "excessive-aliasing" };
+  if (reason === "type") return { type: "unreadable" };
   if (reason === "number") return { type: "unsupported-number" };
   return { type: reason === "unknown-alias" ? "unknown-alias" : "special-start" };
 }
@@ -77,6 +79,8 @@ function errorsOf(
   const lineNumber = (offset: number): number => inText(offset).line;
   // The nesting is unknown until these are corrected.
   let findings: readonly Finding[] = lines.flatMap(({ layout }) => layout ?? []);
+  const tab = findings.length === 0 && parsed !== undefined ? misplacedTab(parsed.text) : undefined;
+  if (tab !== undefined) return [problem("error", { type: "tab" }, inTree(...tab.pos))];
   if (findings.length === 0) findings = diagnose(lines, lineNumber);
   if (findings.length === 0 && refused !== undefined) return refused;
   if (findings.length === 0) findings = mistakesOf(document, lines, lineNumber);

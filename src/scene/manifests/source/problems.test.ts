@@ -97,6 +97,8 @@ it("reports a dash without its space only where the schema expects a list", () =
 it.each([
   ["a prompt", `$ kubectl apply -f - <<EOF\n${POD}EOF\n`, ["1 error shell-line", "17 error shell-line"]],
   ["a fence", `\`\`\`yaml\n${POD}\`\`\`\n`, ["1 error markdown-fence", "17 error markdown-fence"]],
+  ["a tab on an empty line", `${POD}\t\n`, ["16 error tab"]],
+  ["a comment directly after a quote", `${POD}status: "a"# b\n`, []],
   ["a title", `The pod of our shop\n${POD}`, ["1 error stray-text"]],
   ["a short separator", `${POD}--\n${POD}`, ["16 error wrong-separator"]],
   ["no separator", POD + POD + POD, ["16 warning missing-separator", "31 warning missing-separator"]],
