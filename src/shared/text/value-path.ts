@@ -2,12 +2,12 @@
 
 export type ValuePath = readonly (string | number)[];
 
-const KEY = /((?:\\.|[^.[\]\\])+)|\[(\d{1,4})\]/gs;
+const KEY = /((?:\\.|[^.[\]\\])+)|\[(\d{1,5})\]/gs;
 
 /** Splits `a.b[0]=x,c={d,e}` at commas outside braces. The groups are the path, the `=` and the value. */
 export const SET_PAIR = /((?:\\.|[^\\=,])+)(=?)(\{(?:\\.|[^}\\])*\}|(?:\\.|[^,\\])*),?/gsy;
 
-export const unescaped = (text: string): string => text.replace(/\\(.)/gs, "$1");
+const unescaped = (text: string): string => text.replace(/\\(.)/gs, "$1");
 
 export const parseValuePath = (text: string): ValuePath =>
   [...text.matchAll(KEY)].map(([, name, place]) => (name === undefined ? Number(place) : unescaped(name)));

@@ -1,9 +1,9 @@
 /** Chart archives: `helm package shop` creates an installable `shop-0.1.0.tgz`. */
-import { fail, resolvePath, TemplateError } from "../kit/kubectl";
-import { longHash, readTar, writeTar, type Expression } from "../kit/shared";
+import { fail, resolvePath } from "../kit/kubectl";
+import { longHash, readTar, writeTar } from "../kit/shared";
 import type { ProgramIo } from "../kit/shell";
-import { ChartFailure } from "./chart-failure";
-import { glob, textOf } from "./functions/text";
+import { textOf } from "./functions/text";
+import { ignoredBy, type IsIgnored } from "./ignored-files";
 import { readValues } from "./values";
 
 /** The start of virtual time (2026), in Unix seconds. */
@@ -15,34 +15,22 @@ export interface ChartDisk extends Pick<ProgramIo, "cwd" | "env"> {
   readonly files: Pick<ProgramIo["files"], "read" | "list" | "write">;
 }
 
-function filesBelow(io: ChartDisk, folder: string): readonly string[] {
-  return (io.files.list(folder) ?? []).flatMap((name) =>
-    name.endsWith("/") ? filesBelow(io, `${folder}/${name.slice(0, -1)}`).map((file) => name + file) : [name],
-  );
-}
-
-/** A pattern without a directory matches at any depth. A trailing slash matches only directories. */
-function ignoreRule(text: string, line: number): Expression {
-  // Braces are ordinary characters here.
-  const pattern = text.replaceAll("{", "\\x7b").replaceAll("}", "\\x7d");
-  const from = /\/./.test(pattern) ? pattern.replace(/^\//, "") : `{,**/}${pattern}`;
-  try {
-    return glob(pattern.endsWith("/") ? `${from}**` : `${from}{,/**}`);
-  } catch (e) {
-    if (!(e instanceof TemplateError)) throw e;
-    throw new ChartFailure("syntax error in pattern", {
-      kind: "chart",
-      places: [{ file: ".helmignore", line }],
-    });
-  }
+/** Lists the paths of the files below a folder. It does not enter an ignored directory. */
+export function filesBelow(
+  io: ChartDisk,
+  folder: string,
+  isIgnored?: IsIgnored,
+  within = "",
+): readonly string[] {
+  return (io.files.list(`${folder}/${within}`.slice(0, -1)) ?? [])
+    .map((name) => within + name)
+    .filter((path) => isIgnored?.(path) !== true)
+    .flatMap((path) => (path.endsWith("/") ? filesBelow(io, folder, isIgnored, path) : [path]));
 }
 
 /** Lists a chart's files, excluding those matched by `.helmignore`. */
-export function filesOf(io: ChartDisk, folder: string): readonly string[] {
-  const lines = (io.files.read(`${folder}/.helmignore`) ?? "").split("\n").map((line) => line.trim());
-  const ignored = lines.flatMap((text, i) => (/^[^#!]/.test(text) ? [ignoreRule(text, i + 1)] : []));
-  return filesBelow(io, folder).filter((name) => !ignored.some((one) => one.test(name)));
-}
+export const filesOf = (io: ChartDisk, folder: string): readonly string[] =>
+  filesBelow(io, folder, ignoredBy(io.files.read(`${folder}/.helmignore`) ?? ""));
 
 /** Writes a chart's archive into a folder. @returns its path */
 export function pack(
@@ -51,14 +39,15 @@ export function pack(
   into: string,
   given: { version?: string; appVersion?: string } = {},
 ): string {
-  const text = io.files.read(`${folder}/Chart.yaml`);
+  const files = filesOf(io, folder);
+  const text = files.includes("Chart.yaml") ? io.files.read(`${folder}/Chart.yaml`) : undefined;
   if (text === undefined) throw fail("Chart.yaml file is missing");
   const metadata = readValues(text, "Chart.yaml");
   const name = textOf(metadata["name"] ?? "");
   const version = given.version || textOf(metadata["version"] ?? "");
   if (name === "" || version === "")
     throw fail(`validation: chart.metadata.${name === "" ? "name" : "version"} is required`);
-  const entries = filesOf(io, folder).map((file) => ({
+  const entries = files.map((file) => ({
     name: `${name}/${file}`,
     kind: "file" as const,
     mode: 0o644,

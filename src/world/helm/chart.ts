@@ -2,13 +2,13 @@
 import { yamlErrorLine, yamlLines } from "../kit/api";
 import { bare, fail, resolvePath } from "../kit/kubectl";
 import type { ProgramIo } from "../kit/shell";
-import { filesOf, unpacked, type ChartDisk } from "./archives";
+import { filesBelow, filesOf, unpacked, type ChartDisk } from "./archives";
 import { ChartFailure } from "./chart-failure";
 import { textOf } from "./functions/text";
 import { readStruct } from "./go-struct";
 import { METADATA, metadataError } from "./metadata";
 import { unpack } from "./repositories";
-import { readValues, type Values } from "./values";
+import { loadValues, type Values } from "./values";
 
 export interface ChartFile {
   /** The path within the chart, e.g. `templates/service.yaml`. */
@@ -59,44 +59,85 @@ function localFolder(io: ChartDisk, path: string, argument: string): string {
   return folder;
 }
 
-function readMetadata(text: string | undefined, file: string): Values {
-  const failure = (message: string, line = 1): ChartFailure =>
-    new ChartFailure(message, { kind: "chart", places: text === undefined ? [] : [{ file, line }] });
-  if (text === undefined) throw failure("Chart.yaml file is missing");
-  const read = readStruct(text, METADATA);
-  if (!read.ok) throw failure(`cannot load Chart.yaml: ${read.error}`, yamlErrorLine(text));
-  const metadata = { apiVersion: "v1", ...read.value.fields };
+/** `requirements.yaml` is where charts of `apiVersion: v1` list their dependencies. It overrides `Chart.yaml`. */
+const METADATA_FILES = ["Chart.yaml", "requirements.yaml"];
+
+function readMetadata(texts: ReadonlyMap<string, string>, path: string): Values {
+  const failure = (message: string, name: string, line: number): ChartFailure =>
+    new ChartFailure(message, { kind: "chart", places: [{ file: path + name, line }] });
+  const parts = METADATA_FILES.flatMap((name) => {
+    const text = texts.get(name);
+    if (text === undefined) return [];
+    const read = readStruct(text, METADATA);
+    if (!read.ok) throw failure(`cannot load ${name}: ${read.error}`, name, yamlErrorLine(text));
+    return [{ name, text, fields: read.value.fields }];
+  });
+  const [first] = parts;
+  if (first?.name !== "Chart.yaml")
+    throw new ChartFailure("Chart.yaml file is missing", { kind: "chart", places: [] });
+  const metadata = parts.reduce((made: Values, { fields }) => ({ ...made, ...fields }), { apiVersion: "v1" });
   const [field, message] = metadataError(metadata) ?? [];
-  if (field !== undefined) throw failure(`validation: ${message}`, yamlLines(text).lineOf([field]));
-  return metadata;
+  if (field === undefined) return metadata;
+  const { name, text } = parts.findLast(({ fields }) => field in fields) ?? first;
+  throw failure(`validation: ${message}`, name, yamlLines(text).lineOf([field]));
 }
 
-/** @param path a subchart's path within the outermost chart */
-export function readChart(io: ChartDisk, folder: string, path = ""): Chart {
-  const read = (name: string): string | undefined =>
-    io.files.read(`${folder}/${name}`)?.replace(/^\uFEFF/, "");
-  const source = { metadata: read("Chart.yaml") ?? "", values: read("values.yaml") ?? "", path };
-  const metadata = readMetadata(read("Chart.yaml"), `${path}Chart.yaml`);
-  const all = filesOf(io, folder)
-    .filter((name) => !name.startsWith("charts/"))
-    .map((name) => ({ name, text: read(name) ?? "" }));
-  const under = (place: string): ChartFile[] => all.filter(({ name }) => name.startsWith(place));
+const isInSubchart = (name: string): boolean => name.startsWith("charts/") && !name.endsWith(".prov");
+
+/** Each entry of `charts/` must be a chart, unless its name begins with `_` or a dot. */
+function readSubcharts(io: ChartDisk, { folder, names, path }: ChartPlace, parent: string): readonly Chart[] {
+  const entries = Map.groupBy(names.filter(isInSubchart), (name) => name.split("/")[1] ?? "");
+  return [...entries]
+    .filter(([entry]) => !/^[_.]/.test(entry))
+    .map(([entry, files]) => {
+      const prefix = `charts/${entry}/`;
+      const at = `${folder}/charts/${entry}`;
+      const isPacked = entry.endsWith(".tgz");
+      try {
+        const inner = isPacked ? unpacked(io, at) : at;
+        if (inner === undefined) throw new ChartFailure("gzip: invalid header", { kind: "chart" });
+        const within = isPacked ? filesBelow(io, inner) : files.map((name) => name.slice(prefix.length));
+        return chartAt(io, { folder: inner, names: within.filter(Boolean), path: path + prefix });
+      } catch (e) {
+        if (!(e instanceof ChartFailure)) throw e;
+        throw new ChartFailure(`error unpacking subchart ${entry} in ${parent}: ${e.message}`, e.fault);
+      }
+    });
+}
+
+interface ChartPlace {
+  readonly folder: string;
+  /** The files that belong to the chart, with those of its subcharts. */
+  readonly names: readonly string[];
+  /** A subchart's path within the outermost chart. */
+  readonly path: string;
+}
+
+/** Files that are not among `.Files`. */
+const SPECIAL = /^(?:templates|crds)\/|^(?:Chart\.(?:yaml|lock)|values\.(?:yaml|schema\.json))$/;
+const ONLY_V1 = /^requirements\.(?:yaml|lock)$/;
+
+function chartAt(io: ChartDisk, place: ChartPlace): Chart {
+  const { folder, names, path } = place;
+  const all = names
+    .filter((name) => !isInSubchart(name))
+    .map((name) => ({ name, text: (io.files.read(`${folder}/${name}`) ?? "").replace(/^\uFEFF/, "") }));
+  const texts = new Map(all.map(({ name, text }) => [name, text]));
+  const source = { metadata: texts.get("Chart.yaml") ?? "", values: texts.get("values.yaml") ?? "", path };
+  const metadata = readMetadata(texts, path);
+  const isV1 = metadata["apiVersion"] === "v1";
   return {
     metadata,
-    values: readValues(source.values, `${path}values.yaml`, "cannot load values.yaml"),
+    values: loadValues(source.values, `${path}values.yaml`, "cannot load values.yaml"),
     source,
-    schema: read("values.schema.json"),
-    templates: under("templates/"),
-    kinds: under("crds/"),
-    files: all.filter(
-      ({ name }) =>
-        !/^(?:templates|crds|charts)\/|^(?:Chart\.yaml|values\.(?:yaml|schema\.json))$/.test(name),
-    ),
-    charts: (io.files.list(`${folder}/charts`) ?? [])
-      .filter((name) => /\/$|\.tgz$/.test(name))
-      .map((name) => {
-        const inner = `charts/${name.replace(/\/$/, "")}`;
-        return readChart(io, localFolder(io, `${folder}/${inner}`, `${folder}/${inner}`), `${path}${inner}/`);
-      }),
+    schema: texts.get("values.schema.json"),
+    templates: all.filter(({ name }) => name.startsWith("templates/")),
+    kinds: all.filter(({ name }) => name.startsWith("crds/") && /\.(?:ya?ml|json)$/i.test(name)),
+    files: all.filter(({ name }) => !SPECIAL.test(name) && (isV1 || !ONLY_V1.test(name))),
+    charts: readSubcharts(io, place, textOf(metadata["name"])),
   };
 }
+
+/** Only the outermost `.helmignore` applies, also to the files of subcharts. */
+export const readChart = (io: ChartDisk, folder: string): Chart =>
+  chartAt(io, { folder, names: filesOf(io, folder), path: "" });

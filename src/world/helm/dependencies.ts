@@ -39,7 +39,8 @@ export function* fetchDependencies(context: Context, path: string): Task {
     pack(io, source, `${folder}/charts`);
     dependencies.push({ name, repository, version: loadChart(io, source).metadata["version"] });
   }
-  io.files.write(`${folder}/Chart.lock`, toYaml({ dependencies }));
+  const lock = loadChart(io, path).metadata["apiVersion"] === "v1" ? "requirements.lock" : "Chart.lock";
+  io.files.write(`${folder}/${lock}`, toYaml({ dependencies }));
   context.out("Deleting outdated charts\n");
 }
 

@@ -18,6 +18,13 @@ export const STRING_MAP: Shape = { type: "map[string]string", map: "string" };
 export const jsonType = (value: unknown): string =>
   Array.isArray(value) ? "array" : typeof value === "boolean" ? "bool" : typeof value;
 
+/** Go's name for the type of a value among `.Values`. */
+export function goTypeOf(value: unknown): string {
+  if (value === null) return "nil";
+  if (typeof value === "object") return Array.isArray(value) ? "[]interface {}" : "map[string]interface {}";
+  return typeof value === "number" ? "float64" : typeof value === "bigint" ? "int64" : jsonType(value);
+}
+
 export const JSON_ERROR = "error unmarshaling JSON: while decoding JSON: ";
 
 class Mismatch extends Error {}

@@ -4,7 +4,8 @@ import { inRange } from "./functions/versions";
 import { DEBUG } from "./manifests";
 import { render } from "./render";
 import type { Chart } from "./chart";
-import { coalesce, setValues } from "./values";
+import { setValues } from "./set-flags";
+import { coalesce } from "./values";
 
 const VALUES = {
   f: 1.5,

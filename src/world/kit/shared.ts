@@ -48,4 +48,4 @@ export { quotedWords, shellWord } from "../../shared/text/shell-word";
 export { readTar, writeTar, type TarEntry } from "../../shared/encoding/tar";
 export { matchesWildcards, parseWildcards } from "../../shared/text/wildcards";
 export { lengthOf, spend, withBudget, WorkBudget } from "../../shared/programs/work-budget";
-export { parseValuePath, SET_PAIR, unescaped, type ValuePath } from "../../shared/text/value-path";
+export { parseValuePath, type ValuePath } from "../../shared/text/value-path";

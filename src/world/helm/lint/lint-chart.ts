@@ -8,6 +8,7 @@ import { ChartFailure } from "../chart-failure";
 import { readStruct } from "../go-struct";
 import { render, type RenderContext } from "../render";
 import { schemaErrors } from "../schema";
+import { resolveSubcharts } from "../subcharts";
 import { coalesce, type Values } from "../values";
 import { chartFileVerdicts } from "./chart-file";
 import { findingsIn, type Finding, type Verdict } from "./finding";
@@ -47,6 +48,12 @@ function renderedFindings(chart: Chart, { values, namespace, log, ...cluster }: 
     IsUpgrade: false,
     Service: "Helm",
   } as const;
+  try {
+    resolveSubcharts(chart, values);
+  } catch (e) {
+    // Helm silently skips the templates if a subchart's values are no map.
+    if (e instanceof ChartFailure) return [];
+  }
   const pages = attempt(() => render(chart, values, { ...cluster, release, lintLog: log }));
   if (typeof pages === "string") return findingsIn("templates/", [["ERROR", pages]]);
   return templateFindings(chart, pages, cluster.version);

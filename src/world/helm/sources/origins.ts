@@ -3,7 +3,7 @@ import { isGoMap, withoutFloats, yamlLines } from "../../kit/api";
 import { rawJson, toYaml } from "../../kit/kubectl";
 import type { ValueOrigin, ValuePath } from "../../kit/shared";
 import { membersIn, valueAt } from "../value-path";
-import type { ValueLayer } from "../values";
+import { documentsIn, type ValueLayer } from "../values";
 
 const MAX_LENGTH = 200;
 
@@ -35,15 +35,16 @@ export interface Origins {
 }
 
 export function originsIn(layers: readonly ValueLayer[]): Origins {
-  const parsed = layers.map((layer, source) => ({
-    ...layer,
-    ...(layer.values === undefined ? yamlLines(layer.text) : { value: layer.values, lineOf: () => 1 }),
-    source,
-  }));
+  const parsed = layers.flatMap((layer, source) =>
+    (layer.values === undefined
+      ? documentsIn(layer.text).map(({ text, offset }) => ({ ...yamlLines(text), offset }))
+      : [{ value: layer.values, lineOf: () => 1, offset: 0 }]
+    ).map((document) => ({ ...layer, ...document, source })),
+  );
   return {
     setByUser: parsed.flatMap(({ kind, value }) => (kind === "default" ? [] : leavesOf(value, []))),
     of: (path) =>
-      parsed.toReversed().flatMap(({ kind, prefix = [], value, lineOf, source }) => {
+      parsed.toReversed().flatMap(({ kind, prefix = [], value, lineOf, offset, source }) => {
         // A subchart has the global values under the same path as its parent.
         const isWithin = prefix.every((key, i) => path[i] === key);
         if (!isWithin && path[0] !== "global") return [];
@@ -53,7 +54,7 @@ export function originsIn(layers: readonly ValueLayer[]): Origins {
         const isPadding = kind === "flag" && found === null && typeof inner.at(-1) === "number";
         return found === undefined || isPadding
           ? []
-          : [{ source, line: lineOf(inner), value: valueText(found) }];
+          : [{ source, line: offset + lineOf(inner), value: valueText(found) }];
       }),
   };
 }

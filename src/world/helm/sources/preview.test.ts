@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { DEFAULT_CAPABILITIES, renderRelease } from "../actions";
-import { setValues } from "../values";
+import { setValues } from "../set-flags";
 import { describeRender } from "./describe";
 import { previewChart } from "./preview";
 import { RenderTrace } from "./trace";

@@ -5,7 +5,7 @@ import { DEFAULT_CAPABILITIES, renderRelease } from "../actions";
 import type { ChartDisk } from "../archives";
 import { readChart, type Chart, type ChartFile } from "../chart";
 import { ChartFailure } from "../chart-failure";
-import { overlay, readValues, type ValueLayer, type Values } from "../values";
+import { loadValues, overlay, type ValueLayer, type Values } from "../values";
 import { describeRender, MAX_LINES } from "./describe";
 import { RenderTrace } from "./trace";
 
@@ -71,7 +71,7 @@ export function previewChart(
     for (const name of valuesFiles) {
       const text = disk.files.read(`${ROOT}/${name}`);
       if (text === undefined) throw fail(`open ${name}: no such file or directory`);
-      values = overlay(values, readValues(text, name));
+      values = overlay(values, loadValues(text, name));
       layers.push({ kind: "file", name, text });
     }
     renderRelease(
