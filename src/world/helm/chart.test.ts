@@ -41,6 +41,10 @@ describe("values files", () => {
     expect(preview({ "values.yaml": `${TWO}\t\n` }).error).toMatchObject({ file: "values.yaml", line: 4 });
   });
 
+  it("rounds a long integer to a float", () => {
+    expect(rendered({ "values.yaml": "a: 12345678901234567" })).toBe('# {"a":12345678901234568}');
+  });
+
   it("rejects text after a separator", () => {
     expect(rendered({ "values.yaml": "a: 1\n--- b: 2\n" })).toContain(
       "invalid Yaml document separator: b: 2",

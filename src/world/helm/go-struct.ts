@@ -1,5 +1,5 @@
 /** Decodes YAML into a Go struct, like `sigs.k8s.io/yaml`: a number can become a string, and other types must match. */
-import { goText, readYaml } from "../kit/api";
+import { goText, inspectYaml } from "../kit/api";
 import { compareText, err, isRecord, ok, type Result } from "../kit/shared";
 
 export interface Struct {
@@ -80,7 +80,7 @@ export interface Decoded {
 
 /** @param isStrict an unknown field is an error */
 export function readStruct(text: string, shape: Shape, isStrict = false): Result<Decoded, string> {
-  const read = readYaml(text);
+  const { read } = inspectYaml(text, true);
   if (!read.ok) return err(`error converting YAML to JSON: ${read.error}`);
   const document = read.value ?? null;
   try {

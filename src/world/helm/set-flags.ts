@@ -170,8 +170,9 @@ class Assignments {
   #json(): unknown {
     if (this.#skipEnd()) return null;
     const rest = this.#text.slice(this.#at);
-    // A valid value ends where the whole rest stops being valid.
-    const end = (inspectJson(rest).offset ?? rest.length + 1) - 1;
+    // A valid value ends where the whole rest stops being valid. Long numbers are rounded, so they are no error.
+    const rounded = rest.replace(/\d{16,}/g, (digits) => "1".padEnd(digits.length, "0"));
+    const end = (inspectJson(rounded).offset ?? rest.length + 1) - 1;
     const value = readJson(rest.slice(0, end));
     if (value === undefined) throw fail("invalid JSON");
     this.#at += end;

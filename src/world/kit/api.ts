@@ -152,7 +152,7 @@ export { defineResource, type ResourceDefinition } from "../../kubernetes/api/re
 export { rangesIn } from "../../kubernetes/api/text/source-lines";
 export { yamlErrorLine, yamlLines } from "../../kubernetes/api/text/yaml-lines";
 export { inspectJson } from "../../kubernetes/api/text/json";
-export { readYaml, splitDocuments } from "../../kubernetes/api/text/yaml";
+export { inspectYaml, readYaml, splitDocuments } from "../../kubernetes/api/text/yaml";
 export type {
   ApiObject,
   ConfigMap,

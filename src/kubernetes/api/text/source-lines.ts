@@ -60,7 +60,7 @@ export function membersOf(node: unknown, doc: Document): ReadonlyMap<string, Pai
       const merged = resolved(pair.value, doc);
       for (const from of isSeq(merged) ? merged.items.toReversed() : [merged])
         for (const [name, member] of membersOf(from, doc)) members.set(name, member);
-    } else if (isScalar(key)) members.set(String(scalarValue(key, "")), pair);
+    } else if (isScalar(key)) members.set(String(scalarValue(key)), pair);
   }
   return members;
 }

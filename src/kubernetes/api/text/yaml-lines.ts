@@ -14,7 +14,7 @@ export interface YamlLines {
 const startOf = (node: unknown): number | undefined => (isNode(node) ? node.range?.[0] : undefined);
 
 export function yamlLines(text: string): YamlLines {
-  const { read, parsed } = inspectYaml(text);
+  const { read, parsed } = inspectYaml(text, true);
   if (!read.ok || parsed === undefined) return { value: undefined, lineOf: () => 1 };
   const { doc } = parsed;
   const rangeAt = rangesIn(parsed.text);
@@ -43,7 +43,7 @@ export function yamlLines(text: string): YamlLines {
 
 /** Where go-yaml stops. For some errors, its message names the line before. */
 export function yamlErrorLine(text: string): number {
-  const { parsed, refusal } = inspectYaml(text);
+  const { parsed, refusal } = inspectYaml(text, true);
   const error = goYamlError(parsed?.text ?? text, parsed?.doc.errors ?? []);
   if (error !== undefined) return error.line + 1;
   const start = startOf(refusal?.node) ?? 0;

@@ -31,6 +31,14 @@ export function yamlProblem(text: string, errors: readonly YAMLError[]): string 
   return line === 0 ? what : `line ${of === "scanner" ? line + 1 : line}: ${what}`;
 }
 
+/** go-yaml reads only printable UTF-8. A lone surrogate from U+DC80 stands for a byte that is no character. */
+export function characterProblem(text: string): string | undefined {
+  const found = /[^\t\n\r -~\u0085\u00A0-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/u.exec(text)?.[0];
+  if (found === undefined) return undefined;
+  if (!/\p{Surrogate}/u.test(found)) return "control characters are not allowed";
+  return `invalid ${found >= "\uDCC0" && found < "\uDCF8" ? "trailing" : "leading"} UTF-8 octet`;
+}
+
 const SPECIFIC_CODES: ReadonlySet<string> = new Set([
   "BAD_SCALAR_START",
   "BAD_ALIAS",

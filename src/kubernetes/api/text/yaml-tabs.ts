@@ -13,7 +13,7 @@ const tabError = (at: number, message: string): YAMLParseError =>
 
 /** The offset of the first tab that begins a line of the text before a column. */
 function tabBefore(text: string, column: number): number | undefined {
-  const found = text.matchAll(/\n *\t/g).find(([start]) => (start.length - 2) % DEEP.length < column);
+  const found = [...text.matchAll(/\n *\t/g)].find(([start]) => (start.length - 2) % DEEP.length < column);
   return found && found.index + found[0].length - 1;
 }
 

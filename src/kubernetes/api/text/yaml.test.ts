@@ -13,6 +13,8 @@ it.each([
   ["a:\n  <<: 1\n", "map merge requires map or sequence of maps as the value"],
   ["a: !!int 1.5\n", "cannot decode !!float `1.5` as a !!int"],
   ["a: !!binary aGk\n", "!!binary value contains invalid base64 data"],
+  ["a: '\u001B[0m'\n", "control characters are not allowed"],
+  ["a: Gr\uDCC3\n", "invalid trailing UTF-8 octet"],
   ["a: {{ .x }}\n", 'invalid map key: map[interface {}]interface {}{".x":interface {}(nil)}'],
   ["a:\n  {{- include . | indent 2 }}\n", "line 1: did not find expected node content"],
   ["a: {b: c\nd: e\n", "line 1: did not find expected ',' or '}'"],

@@ -17,7 +17,7 @@ import { MAX_DEPTH, MaxDepthError, shallowYamlTokens } from "../../../shared/dat
 import { isRecord } from "../../../shared/data/record";
 import { decodeBytes, fromUtf8 } from "../../../shared/encoding/base64";
 import { numberProblem } from "./json";
-import { yamlProblem } from "./yaml-problem";
+import { characterProblem, yamlProblem } from "./yaml-problem";
 import { DEEP } from "./yaml-tabs";
 import { resolvePlain } from "../../../shared/text/yaml-scalar";
 
@@ -49,17 +49,20 @@ export interface ParsedYaml {
 /** Parses the first document. Errors match go-yaml's, with line numbers relative to the document. */
 export const readYaml = (text: string): Read => inspectYaml(text).read;
 
-/** Like `readYaml`, with the syntax tree. */
-export function inspectYaml(source: string): InspectedYaml {
+/**
+ * Like `readYaml`, with the syntax tree.
+ * @param isRounding integers above 2^53 become floats, as in Helm's values, instead of an error
+ */
+export function inspectYaml(source: string, isRounding = false): InspectedYaml {
   // Unlike the parser, go-yaml also ends a line at a lone carriage return.
   const text = source.replace(/\r(?!\n)/g, "\n");
   let parsed: ParsedYaml | undefined;
   try {
     parsed = parseYaml(text);
-    const problem = yamlProblem(parsed.text, parsed.doc.errors);
+    const problem = characterProblem(text) ?? yamlProblem(parsed.text, parsed.doc.errors);
     if (problem !== undefined) return { read: { ok: false, error: `yaml: ${problem}` }, parsed };
     const duplicates = new Set<string>();
-    const reading = { ...parsed, duplicates, read: 0, aliased: 0, aliases: 0 };
+    const reading = { ...parsed, duplicates, isRounding, read: 0, aliased: 0, aliases: 0 };
     const value = valueOf(parsed.doc.contents, reading, "", 0);
     return { read: { ok: true, value, duplicates: [...duplicates] }, parsed };
   } catch (e) {
@@ -156,6 +159,7 @@ export function resolved(node: unknown, doc: Document): unknown {
 /** The state of a document being decoded. */
 interface Reading extends ParsedYaml {
   readonly duplicates: Set<string>;
+  readonly isRounding: boolean;
   /** The number of nodes decoded, in total and through aliases. */
   read: number;
   aliased: number;
@@ -185,7 +189,7 @@ function valueOf(node: unknown, reading: Reading, path: string, depth: number): 
     reading.aliases--;
     return value;
   }
-  if (isScalar(node)) return scalarValue(node, path);
+  if (isScalar(node)) return scalarValue(node, reading.isRounding ? undefined : path);
   if (isSeq(node)) return node.items.map((item, i) => valueOf(item, reading, `${path}[${i}]`, depth + 1));
   return isMap(node) ? mapOf(node, reading, path, depth) : null;
 }
@@ -197,7 +201,8 @@ function typeOf(text: string): string {
   return value === null ? "null" : typeof value === "boolean" ? "bool" : "str";
 }
 
-export function scalarValue(node: Scalar, path: string): unknown {
+/** @param path the field, if its number must be exact */
+export function scalarValue(node: Scalar, path?: string): unknown {
   const text = (node.source ?? node.value ?? "") as string;
   const tag = /^tag:yaml\.org,2002:(binary|bool|float|int|null)$/.exec(node.tag ?? "")?.[1];
   if (tag === undefined && (node.type !== "PLAIN" || node.tag !== undefined)) return node.value ?? "";
@@ -214,7 +219,10 @@ export function scalarValue(node: Scalar, path: string): unknown {
   const value = resolvePlain(text);
   if (typeof value !== "number") return value;
   if (!Number.isFinite(value)) throw new Unreadable(`json: unsupported value: ${text}`, "number", node);
-  const problem = Number.isSafeInteger(value) ? undefined : numberProblem(text.replaceAll("_", ""), path);
+  const problem =
+    path === undefined || Number.isSafeInteger(value)
+      ? undefined
+      : numberProblem(text.replaceAll("_", ""), path);
   if (problem !== undefined) throw new Unreadable(problem, "number", node);
   return value;
 }

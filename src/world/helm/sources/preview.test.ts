@@ -180,7 +180,7 @@ describe("the origins of values", () => {
   it("reach into subcharts, with their conditions and global values", () => {
     const { sources, values, templates } = preview(
       {
-        "Chart.yaml": `${CHART}dependencies: [{ name: db, alias: store, condition: store.enabled }]\n`,
+        "Chart.yaml": `${CHART}dependencies: [{ name: db, version: 0.1.0, alias: store, condition: store.enabled }]\n`,
         "p.yaml": "store: { enabled: true }\nglobal: { zone: a }\n",
         "charts/postgres/Chart.yaml": CHART.replace("shop", "db"),
         "charts/postgres/values.yaml": "\nsize: 1\n",
