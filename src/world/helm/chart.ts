@@ -72,10 +72,10 @@ function readMetadata(texts: ReadonlyMap<string, string>, path: string): Values 
     if (!read.ok) throw failure(`cannot load ${name}: ${read.error}`, name, yamlErrorLine(text));
     return [{ name, text, fields: read.value.fields }];
   });
-  const [first] = parts;
+  const [first, second] = parts;
   if (first?.name !== "Chart.yaml")
     throw new ChartFailure("Chart.yaml file is missing", { kind: "chart", places: [] });
-  const metadata = parts.reduce((made: Values, { fields }) => ({ ...made, ...fields }), { apiVersion: "v1" });
+  const metadata = { apiVersion: "v1", ...first.fields, ...second?.fields };
   const [field, message] = metadataError(metadata) ?? [];
   if (field === undefined) return metadata;
   const { name, text } = parts.findLast(({ fields }) => field in fields) ?? first;

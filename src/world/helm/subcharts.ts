@@ -65,18 +65,19 @@ function asBoolean(value: unknown): string {
 
 /** Merges values over a chart's defaults, and nests each subchart's under its name. */
 function merged(chart: Chart, given: Values, pass: Pass, path: readonly string[] = []): Values {
-  let values = withDefaults(chart, given, pass);
+  const outer = withDefaults(chart, given, pass);
+  const values = new Map(Object.entries(outer));
   for (const inner of chart.charts) {
     const name = nameOf(inner);
-    const mine = Object.hasOwn(values, name) ? values[name] : {};
+    const mine = values.has(name) ? values.get(name) : {};
     if (!isGoMap(mine))
       throw new ChartFailure(`${pass.context}type mismatch on ${name}: ${asBoolean(mine)}`, {
         kind: "values",
         value: [...path, name],
       });
-    values = { ...values, [name]: merged(inner, withGlobals(mine, values), pass, [...path, name]) };
+    values.set(name, merged(inner, withGlobals(mine, outer), pass, [...path, name]));
   }
-  return values;
+  return Object.fromEntries(values);
 }
 
 const aliasOf = (dependency: Values): string => textIn(dependency, "alias") || textIn(dependency, "name");

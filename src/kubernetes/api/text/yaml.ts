@@ -270,7 +270,7 @@ function keyText(key: unknown, node: unknown, text: string): string {
   }
   if (key === null) throw new Unreadable("unsupported map key of type: %!s(<nil>), key: <nil>", "type", node);
   if (typeof key === "object") throw new Unreadable(`invalid map key: ${goSyntax(key)}`, "key", node);
-  return String(key);
+  return String(key as string | number | boolean);
 }
 
 /** Formats an invalid key like Go's `%#v`. Unrendered template braces are the usual cause. */
