@@ -1,4 +1,4 @@
-/** Resolves the enabled subcharts, their aliases and their values, in Helm's steps (`dependencies.go`, `coalesce.go`). */
+/** Resolves the enabled subcharts, their aliases and their values, as Helm does (`dependencies.go`). */
 import { goText, isGoMap, withFloats } from "../kit/api";
 import { fail } from "../kit/kubectl";
 import { listIn, own, recordsIn, textIn, textsIn } from "../kit/shared";
@@ -122,7 +122,7 @@ function withEnabled(chart: Chart, given: Values, path: readonly string[], all: 
   };
 }
 
-/** Resolves `import-values`: keys of a subchart's `exports`, or paths in child and parent. Only defaults are imported. */
+/** Resolves `import-values`: keys of `exports`, or paths in child and parent. Only defaults are imported. */
 function withImports(outer: Chart): Chart {
   const chart = { ...outer, charts: outer.charts.map(withImports) };
   if (!("dependencies" in chart.metadata)) return chart;

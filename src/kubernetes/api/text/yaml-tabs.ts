@@ -24,7 +24,7 @@ function endOfSpace(text: string, from: number): number {
   return end;
 }
 
-/** The column before which the lines of a block scalar have no tab. Unless its header states it, its first line does. */
+/** The indentation of a block scalar, as its header states it or its first line has it. A tab there counts. */
 function blockIndent(header: string, body: string, outer: number): number {
   const stated = /\d/.exec(header)?.[0];
   if (stated !== undefined) return outer + Number(stated);
