@@ -129,7 +129,7 @@ describeLab(await loadLab("architecture"), {
       ],
       "no tag": [
         file(workload({ container: { image: "nginx" } })),
-        "must contain nginx:1.27",
+        "must be nginx:1.27",
         /Image: +nginx\n/,
       ],
       "another name": [

@@ -1,6 +1,7 @@
 /** Flags shared by several Helm commands, and their meaning. */
 import type { Micros } from "../kit/kernel";
 import { fail, goQuote, type Context, type Flag } from "../kit/kubectl";
+import { compareText } from "../kit/shared";
 
 export const VALUE_FLAGS: readonly Flag[] = [
   {
@@ -70,7 +71,7 @@ export const isWaiting = (context: Context): boolean =>
 export const deadlineOf = ({ io, flags }: Context): Micros => io.process.now + flags.duration("timeout");
 
 const TRUE = ["1", "t", "T", "true", "TRUE", "True"];
-const FALSE = ["0", "f", "F", "false", "FALSE", "False"];
+const FALSE = new Set(["0", "f", "F", "false", "FALSE", "False"]);
 
 export function dryRunOf({ flags }: Context): "none" | "client" | "server" {
   const value = flags.string("dry-run");
@@ -100,7 +101,7 @@ export function checkFlags(context: Context): void {
     if (group.every((name) => flags.changed(name)))
       throw fail(
         `if any flags in the group [${group.join(" ")}] are set none of the others can be; ` +
-          `[${group.toSorted().join(" ")}] were all set`,
+          `[${group.toSorted(compareText).join(" ")}] were all set`,
       );
   if (flags.changed("dry-run") && flags.known.includes(DRY_RUN))
     checkDryRun(context, flags.string("dry-run"));
@@ -120,7 +121,7 @@ function checkWait(context: Context, value: string): void {
 }
 
 function checkDryRun(context: Context, value: string): void {
-  const isBoolean = TRUE.includes(value) || FALSE.includes(value);
+  const isBoolean = TRUE.includes(value) || FALSE.has(value);
   const invalid = `invalid dry-run value (${goQuote(value)}). Must be`;
   if (!isBoolean && !["unset", "none", "client", "server"].includes(value))
     throw fail(`${invalid} "none", "server", or "client"`);
