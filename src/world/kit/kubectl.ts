@@ -31,6 +31,7 @@ export { printf } from "../../tools/kubectl/print/template/printf";
 export { tokenize } from "../../tools/kubectl/print/template/tokens";
 export {
   goInt,
+  integerOf,
   narrowed,
   typeName,
   type ParameterType,

@@ -4,8 +4,8 @@ import {
   compactJson,
   finite,
   finiteText,
-  goInt,
   indentedJson,
+  integerOf,
   isTrue,
   rawJson,
   sortedKeys,
@@ -114,8 +114,11 @@ function copied(value: unknown, leaf: (one: unknown) => unknown = (one) => one):
     : leaf(value);
 }
 
-const unwrapped = (one: unknown): unknown =>
-  one instanceof GoFloat ? one.number : typeof one === "bigint" ? goInt(one) : one;
+function unwrapped(one: unknown): unknown {
+  const integer = integerOf(one);
+  if (integer !== undefined) return Number.isSafeInteger(Number(integer)) ? Number(integer) : integer;
+  return one instanceof GoFloat ? one.number : one;
+}
 
 const encoding =
   (encode: (value: unknown) => string): Fn =>

@@ -1,6 +1,6 @@
 /** Sprig template functions for numbers. An `int` is a number, an `int64` a bigint, and a `float64` a GoFloat. */
 import { GoFloat } from "../../kit/api";
-import { goInt, type Fn } from "../../kit/kubectl";
+import { goInt, integerOf, type Fn } from "../../kit/kubectl";
 import { spend } from "../../kit/shared";
 import { CallError, numberOf, textOf } from "./text";
 
@@ -11,7 +11,8 @@ const DECIMAL_DIGITS = 15;
 
 /** Converts like Go's `cast.ToInt64`: whatever is not a whole number, such as `500m`, is 0. */
 export function int64Of(value: unknown): bigint {
-  if (typeof value === "bigint") return value;
+  const integer = integerOf(value);
+  if (integer !== undefined) return integer;
   if (typeof value !== "string") {
     const number = numberOf(value);
     return Number.isFinite(number) ? BigInt.asIntN(64, BigInt(Math.trunc(number))) : 0n;

@@ -1,4 +1,5 @@
 /** Runs generated charts in the real Helm, to record its answers or to compare them at once. */
+import "../../../../engine/lazy/whole";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { shellWord } from "../../../../shared/text/shell-word";

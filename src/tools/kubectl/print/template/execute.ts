@@ -295,6 +295,10 @@ class Execution {
     const name = textOf(head);
     if (!isFunction(value)) {
       if (rest.length === 0 && !piped) return value;
+      if (head.type === "chain" && head.names.length === 0) {
+        const call = [head, ...rest].map(textOf).join(" ");
+        throw this.#error(`can't give argument to non-function ${head.of.text}`, head.at, call);
+      }
       const field = "names" in head ? head.names.at(-1) : undefined;
       const message =
         field === undefined

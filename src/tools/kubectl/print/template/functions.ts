@@ -9,7 +9,7 @@ import { GoFloat, isGoMap } from "../../../../kubernetes/api/notation/go-float";
 import { printf } from "./printf";
 import { TemplateError } from "./parse";
 import { finiteText } from "./finite";
-import { narrowed, type Signature } from "./signature";
+import { integerOf, narrowed, type Signature } from "./signature";
 
 export interface Fn {
   (args: readonly unknown[]): unknown;
@@ -77,14 +77,14 @@ function length(value: unknown): number {
 
 /** Returns the value's basic kind, which determines whether two values are comparable. */
 function basicKind(name: string, value: unknown): string {
-  const type = goType(value);
+  const type = goType(narrowed(value));
   if (type.includes("interface"))
     throw new TemplateError(`error calling ${name}: invalid type for comparison`);
   return type;
 }
 
 const plain = (value: unknown): unknown =>
-  value instanceof GoFloat ? value.number : narrowed(value ?? null);
+  integerOf(value) ?? (value instanceof GoFloat ? value.number : (value ?? null));
 
 function equal(name: string, a: unknown, b: unknown): boolean {
   const left = basicKind(name, a);

@@ -47,7 +47,6 @@ export interface Pipeline {
   readonly declares: boolean;
   readonly calls: readonly Call[];
   readonly text: string;
-  readonly at: number;
 }
 
 /** `start` is the offset of the text, or of the action's `{{`. */
@@ -146,7 +145,7 @@ class TemplateParser {
     const place = { file: this.#file, line: lineAt(this.#source, cause) };
     const line = lineAt(this.#source, at);
     const isOpen = !/^.*\}\}/.test(this.#source.slice(cause));
-    const isPastEnd = line > place.line || (this.#source[at] ?? "}") === "}";
+    const isPastEnd = line > place.line || /^[.$\w]*(?:\}|$)/.test(this.#source.slice(at));
     // With a closed action, only a block's missing `end` is noticed at the end of the text.
     const mistake = isOpen ? isPastEnd && "unclosed-action" : at === this.#source.length && "missing-end";
     return new TemplateError(`template: ${this.#file}:${line}: ${message}`, {
@@ -319,7 +318,7 @@ class TemplateParser {
     if (calls.length === 0) throw this.#error(`missing value for ${context}`, last.at);
     const stage = calls.findIndex(([head], i) => i > 0 && (head?.type === "literal" || head?.type === "dot"));
     if (stage > 0) throw this.#error(`non executable command in pipeline stage ${stage + 1}`, last.at);
-    return { variables, declares, calls, at, text: this.#source.slice(at, last.at).replace(/-$/, "").trim() };
+    return { variables, declares, calls, text: this.#source.slice(at, last.at).replace(/-$/, "").trim() };
   }
 
   #declaration(context: string): { variables: readonly string[]; declares: boolean } {
@@ -368,13 +367,13 @@ class TemplateParser {
     }
     if (type === "(") {
       const of = this.#nested(() => this.#pipeline("parenthesized pipeline", ")"));
-      return { type: "chain", of, at: this.#chainAt(of.at), names: this.#names() };
+      return { type: "chain", of, at: this.#chainAt(at), names: this.#names() };
     }
     const hasFields = this.#peek().type === "field";
     if (type === "word") {
       if (!this.#functions.has(text)) throw this.#error(`function "${text}" not defined`, at);
       const name: Expression = { type: "function", name: text, at };
-      const of = { variables: [], declares: false, calls: [[name]], text, at };
+      const of = { variables: [], declares: false, calls: [[name]], text };
       return hasFields ? { type: "chain", of, at, names: this.#names() } : name;
     }
     const term: Expression =

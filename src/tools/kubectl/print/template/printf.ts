@@ -7,6 +7,7 @@ import { goQuote } from "../../cli/quote";
 import { GoFloat, isGoMap } from "../../../../kubernetes/api/notation/go-float";
 import { goSyntax } from "../go-value";
 import { finite, finiteText } from "./finite";
+import { integerOf } from "./signature";
 
 /** The name of nil's type in Go's `fmt`. */
 const NIL = "<nil>";
@@ -75,8 +76,8 @@ function formatted(value: unknown, directive: Directive): string {
 /** Undefined if the verb does not take such a value. */
 function formatScalar(value: unknown, directive: Directive): string | undefined {
   if (typeof value === "string") return formatText(value, directive);
-  if (typeof value === "bigint" || Number.isInteger(value))
-    return formatInteger(BigInt(value as number), directive);
+  const integer = integerOf(value);
+  if (integer !== undefined) return formatInteger(integer, directive);
   if (value instanceof GoFloat) return formatFloat(value.number, directive);
   if (typeof value === "number") return formatFloat(value, directive);
   return "tv".includes(directive.verb) ? pad(finiteText(value), directive) : undefined;

@@ -11,15 +11,36 @@ export interface Signature {
   readonly rest?: ParameterType | undefined;
 }
 
+/** An `int` with more digits than a number holds. It is wrapped like a float, since a bigint is an `int64`. */
+class LargeInt extends GoFloat {
+  readonly exact: bigint;
+
+  constructor(exact: bigint) {
+    super(Number(exact));
+    this.exact = exact;
+  }
+
+  override toString(): string {
+    return String(this.exact);
+  }
+}
+
+export const goInt = (value: bigint): unknown =>
+  Number.isSafeInteger(Number(value)) ? Number(value) : new LargeInt(value);
+
+/** The value of an `int` or `int64`. Undefined for any other type. */
+export function integerOf(value: unknown): bigint | undefined {
+  if (value instanceof LargeInt) return value.exact;
+  return typeof value === "bigint" || Number.isInteger(value) ? BigInt(value as number) : undefined;
+}
+
 /** The type of a value that a template has computed: a number is an `int`, and a bigint is an `int64`. */
-export const typeName = (value: unknown): string => (Number.isInteger(value) ? "int" : goType(value));
+export const typeName = (value: unknown): string =>
+  Number.isInteger(value) || value instanceof LargeInt ? "int" : goType(value);
 
-/** An `int` stays a bigint if a number would lose digits. */
-export const goInt = (value: bigint): number | bigint =>
-  Number.isSafeInteger(Number(value)) ? Number(value) : value;
-
-/** Turns an int64 into an int, for the operations that take integers of any size. */
-export const narrowed = (value: unknown): unknown => (typeof value === "bigint" ? Number(value) : value);
+/** Turns an integer into a number, for the operations that take integers of any size. */
+export const narrowed = (value: unknown): unknown =>
+  typeof value === "bigint" || value instanceof LargeInt ? Number(value) : value;
 
 /** @param count the number of written arguments, without a piped one */
 export function countError(

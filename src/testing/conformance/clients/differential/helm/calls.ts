@@ -135,6 +135,8 @@ export const SYNTAX: readonly string[] = table(String.raw`
 1. ¦ .5 ¦ -.5e1 ¦ 08.5 ¦ 1_0.2_5 ¦ 1_.5 ¦ 1E3 ¦ 1e-7 ¦ 1e ¦ 1e999 ¦ 0x1.8p1 ¦ 0x.8p0 ¦ 0x1.8 ¦ 0x1p ¦ - ¦ +. ¦ 1.2.3 ¦ 5Gi
 9223372036854775807 | toString ¦ -9223372036854775808 | quote ¦ 18446744073709551616 ¦ 1+2 ¦ 1-a ¦ 1 - 2 ¦ 1 * 2
 .Values.my-key ¦ .Values.list[0] ¦ .Values.list.0 ¦ $a-b ¦ $a=1 ¦ .Values. ¦ .. ¦ .Values} ¦ .Values } ¦ a:b ¦ true.a
+list 9007199254740993 (typeOf 9007199254740993) (add1 9007199254740993) (eq 9007199254740993 9007199254740992)
+1 }}{{ if (not 1) and (not 2) }}{{ end ¦ 1 }}{{ with .Values.text }}{{ .Values.text }}{{ end
 (1 ¦ 1) ¦ () ¦ 1 | ¦ | 1 ¦ 1 || 2 ¦ 1 | 2 ¦ 1, 2 ¦ !true ¦ 1 == 1 ¦ nil ¦ if ¦ quote end ¦ quote(1) ¦ list.a ¦ (1 |)
 unknown 'abc' ¦ 1⏎| quote "a ¦ .Values.text 1 ¦ trunc 0x2 "abc" ¦ upper 0x2 ¦ 1 }}{{ $new = 2 ¦ 1 }}{{ $a, $b := 2
 1 }}{{/* a ¦ 1 }}{{/* a */  ¦ 1 }}{{ /* a */ ¦ 1 }}{{-1 ¦ 1 }}{{ else ¦ 1 }}{{ end 1 ¦ 1 }}{{ break ¦ 1 }}{{ template 'a'
