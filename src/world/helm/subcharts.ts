@@ -1,7 +1,7 @@
 /** Resolves the enabled subcharts, their aliases and their values, as Helm does (`dependencies.go`). */
 import { goText, isGoMap, withFloats } from "../kit/api";
 import { fail } from "../kit/kubectl";
-import { listIn, own, recordsIn, textIn, textsIn } from "../kit/shared";
+import { compareText, listIn, own, recordsIn, textIn, textsIn } from "../kit/shared";
 import { nameOf, type Chart } from "./chart";
 import { ChartFailure } from "./chart-failure";
 import { inRange } from "./functions/versions";
@@ -59,7 +59,7 @@ function asBoolean(value: unknown): string {
   const member = (one: unknown): string => (one === null ? "<nil>" : asBoolean(one));
   if (Array.isArray(value)) return `[${value.map(member).join(" ")}]`;
   if (!isGoMap(value)) return `%!t(${goTypeOf(value)}=${goText(withFloats(value))})`;
-  const keys = Object.keys(value).sort();
+  const keys = Object.keys(value).sort(compareText);
   return `map[${keys.map((key) => `${member(key)}:${member(value[key])}`).join(" ")}]`;
 }
 
