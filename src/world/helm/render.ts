@@ -171,7 +171,7 @@ class Renderer {
       Chart: chartFields(chart),
       Release: this.#situation.release,
       Capabilities: capabilities(this.#situation),
-      Files: fileMethods(chart.files),
+      Files: fileMethods([...chart.files, ...chart.kinds]),
     };
     for (const { name, text } of chart.templates) {
       const file = `${path}/${name}`;

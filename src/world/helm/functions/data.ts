@@ -1,5 +1,5 @@
 /** Sprig template functions for maps, defaults, types, YAML and JSON. */
-import { GoFloat, inspectJson, isGoMap, readYaml, withFloats } from "../../kit/api";
+import { GoFloat, inspectJson, inspectYaml, isGoMap, withFloats } from "../../kit/api";
 import {
   compactJson,
   finite,
@@ -45,7 +45,7 @@ const decoding =
   (format: "yaml" | "json", into: "map" | "list"): Fn =>
   ([text]) => {
     const failed = (message: string): unknown => (into === "map" ? { Error: message } : [message]);
-    const read = readYaml(textOf(text));
+    const { read } = inspectYaml(textOf(text), true);
     if (format === "json" && readJson(textOf(text)) === undefined) return failed(jsonError(text));
     if (!read.ok) return failed(`error converting YAML to JSON: ${read.error}`);
     const empty = into === "map" ? {} : [];
