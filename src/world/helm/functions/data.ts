@@ -36,7 +36,7 @@ const entriesOf = (map: unknown, keep: (key: string) => boolean): Values =>
 function dict(args: readonly unknown[]): Values {
   const made: [string, unknown][] = [];
   for (let i = 0; i < args.length; i += 2)
-    made.push([finiteText(args[i]), i + 1 < args.length ? args[i + 1] : ""]);
+    made.push([finiteText(args[i]), i + 1 < args.length ? (args[i + 1] ?? null) : ""]);
   return Object.fromEntries(made);
 }
 

@@ -48,7 +48,8 @@ const BAD_STRAY_FILES: Files = {
 
 function subchart(choices: Choices): Files {
   const fields = new Set(choices.several(0, 2, () => `    ${choices.pick(DEPENDENCY_FIELDS)}\n`));
-  const listed = `dependencies:\n  - name: ${choices.errs(8) ? "bd" : "db"}\n    version: 0.1.0\n${[...fields].join("")}`;
+  const name = choices.errs(8) ? "bd" : "db";
+  const listed = `dependencies:\n  - name: ${name}\n    version: 0.1.0\n${[...fields].join("")}`;
   return {
     "charts/db/Chart.yaml": metadata("db"),
     "charts/db/values.yaml": "size: 1\nlimits: {cpu: 2}\nglobal: {env: dev, zone: a}\n",

@@ -1,11 +1,11 @@
-/** Runs generated charts in the real Helm, to record its answers or to compare them at once. */
+/** Runs generated charts in the real Helm, to record its outputs or to compare them at once. */
 import "../../../../engine/lazy/whole";
 import { existsSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { shellWord } from "../../../../shared/text/shell-word";
 import { ClientHome, type ClientResult } from "../../clients/programs";
 import { generateCase } from "./generate";
-import { answerOf, commandOf, RECORD_PATH, simulatedHelm, type Answer } from "./simulate";
+import { outputOf, commandOf, RECORD_PATH, simulatedHelm, type Output } from "./simulate";
 
 const RECORDED_CASES = 150;
 const COMPARED_CASES = 300;
@@ -35,9 +35,9 @@ async function* realResults(first: number, count: number): AsyncGenerator<[seed:
 }
 
 export async function recordHelm(): Promise<void> {
-  const answers: Record<number, Answer> = {};
-  for await (const [seed, result] of realResults(1, RECORDED_CASES)) answers[seed] = answerOf(result);
-  writeFileSync(RECORD_PATH, `${JSON.stringify(answers, undefined, 2)}\n`);
+  const outputs: Record<number, Output> = {};
+  for await (const [seed, result] of realResults(1, RECORDED_CASES)) outputs[seed] = outputOf(result);
+  writeFileSync(RECORD_PATH, `${JSON.stringify(outputs, undefined, 2)}\n`);
 }
 
 /** Warnings come before the error. */
@@ -49,7 +49,7 @@ function verdictOf(real: ClientResult, simulated: ClientResult): string {
   return errorOf(real) === errorOf(simulated) ? "same-error" : "other-words";
 }
 
-/** Keeps each case that differs, with both results. @throws if an answer differs */
+/** Keeps each case that differs, with both results. @throws if an output differs */
 export async function compareHelm(first: number): Promise<void> {
   const simulate = simulatedHelm();
   const counts: Record<string, number> = {};
@@ -59,16 +59,16 @@ export async function compareHelm(first: number): Promise<void> {
     const simulated = simulate(seed);
     const verdict = verdictOf(real, simulated);
     counts[verdict] = (counts[verdict] ?? 0) + 1;
-    if (answerOf(real) !== answerOf(simulated)) differences++;
+    if (outputOf(real) !== outputOf(simulated)) differences++;
     if (verdict.startsWith("same")) continue;
     const chart = generateCase(seed);
     writeFiles(path.join(REPORTS, verdict, String(seed), "chart"), chart.files);
     writeFiles(path.join(REPORTS, verdict, String(seed)), {
       command: `${commandOf(chart)}\n`,
-      real: answerOf(real) ?? errorOf(real),
-      simulated: answerOf(simulated) ?? errorOf(simulated),
+      real: outputOf(real) ?? errorOf(real),
+      simulated: outputOf(simulated) ?? errorOf(simulated),
     });
   }
   console.log(counts);
-  if (differences > 0) throw new Error(`${differences} of ${COMPARED_CASES} answers differ: see ${REPORTS}`);
+  if (differences > 0) throw new Error(`${differences} of ${COMPARED_CASES} outputs differ: see ${REPORTS}`);
 }

@@ -4,12 +4,12 @@ import { PageShell } from "../../clients/differential/page-shell";
 import type { ClientResult } from "../../clients/programs";
 import { generateCase, type ChartCase } from "./generate";
 
-export const RECORD_PATH = "src/testing/conformance/real/helm/testdata/answers.json";
+export const RECORD_PATH = "src/testing/conformance/real/helm/testdata/outputs.json";
 
 /** The output of `helm template`, or null if it fails. */
-export type Answer = string | null;
+export type Output = string | null;
 
-export const answerOf = ({ code, stdout }: ClientResult): Answer => (code === 0 ? stdout : null);
+export const outputOf = ({ code, stdout }: ClientResult): Output => (code === 0 ? stdout : null);
 
 export const commandOf = ({ flags }: ChartCase): string =>
   ["helm template demo .", ...flags.map((flag) => shellWord(flag))].join(" ");

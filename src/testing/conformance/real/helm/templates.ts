@@ -41,7 +41,8 @@ const DATA = table(String.raw`
 `);
 
 const DATA_STEPS = table(String.raw`
-quote ¦ toJson ¦ toJson | quote ¦ toYaml | nindent 4 ¦ toYaml | quote ¦ default "none" | quote ¦ kindOf ¦ toString | quote
+quote ¦ toJson ¦ toJson | quote ¦ toYaml | nindent 4 ¦ toYaml | quote ¦ default "none" | quote ¦ kindOf
+toString | quote
 toPrettyJson | quote ¦ join "," | quote ¦ printf "%v" | quote ¦ printf "%s" | quote ¦ int
 `);
 
@@ -77,7 +78,8 @@ const BAD_BLOCKS = table(String.raw`
 {{ range ¤ }}{{ end }} ¦ {{ range $x in .Values.list }}{{ end }} ¦ {{ if ¤ }}{{ $y := 1 }}{{ end }}{{ $y }}
 {{ if ¤ and ¤ }}{{ end }} ¦ {{ if eq ¤ true }}{{ end }} ¦ {{ if not eq 1 2 }}{{ end }} ¦ {{ if ¤ }}{{ end if }}
 {{/* open }} ¦ {{/* a */ }} ¦ §: {{ ¤ } ¦ §: { { ¤ } } ¦ §:{{ ¤ }} ¦ §: {{- ¤ }} ¦ §: "{{ ¤ | quote }}"
-{{ if ¤ }}{{ define "inner" }}{{ end }}{{ end }} ¦ {{ define "shop.name" }}a{{ end }} ¦ {{ with ¤ }}{{ else if 1 }}{{ end }}
+{{ if ¤ }}{{ define "inner" }}{{ end }}{{ end }} ¦ {{ define "shop.name" }}a{{ end }}
+{{ with ¤ }}{{ else if 1 }}{{ end }}
 `);
 
 function steps(choices: Choices, all: readonly string[], max: number): string[] {

@@ -104,6 +104,7 @@ list (int "500m") (int "12") (int "1.0") (int "010") (int 2.9) (int true) (atoi 
 list (add "1" 2.5) (max 1.5 2.5) (div -7 2) (mod -7 2) (mul 3000000000 3000000000 | toString)
 list (addf 0.1 0.2) (mulf 1.1 3) (divf 1 3) (round 2.345 2) (round 2.5 0) (toDecimal "0644")
 mod 1 0
+list (dict "a" .Values.missing) (toString (dict "a" .Values.missing))
 list (toString .Values.missing) (join "," (list 1 nil 2)) (toStrings "a") (title "a-b c")
 merge (dict "a" "" "b" false "c" 1 "d" (dict "e" 0)) (dict "a" "x" "b" true "c" 2 "d" (dict "e" 1))
 mergeOverwrite (dict "a" 1 "b" (dict "c" 1)) (dict "a" 0 "b" (dict "d" 2))
@@ -132,14 +133,16 @@ export const SYNTAX: readonly string[] = table(String.raw`
 "\a\b\f\v\\\"" ¦ "\101\x41" ¦ "\xc3\xa4" ¦ "\xff" ¦ "\U0001F680" ¦ "\0" ¦ "\400" ¦ "\x4" ¦ "\ud800" ¦ "\'" ¦ "\." ¦ "a
 ´a\n⏎b´ ¦ ´a␍⏎b´ ¦ ´a ¦ "a⏎b" ¦ "a"b ¦ "a".b ¦ "a""long enough to be cut" ¦ “a” ¦ 1 € ¦ a€ ¦ "größer" | first
 0 ¦ -0 ¦ +7 ¦ 017 ¦ 0_17 ¦ 0o17 ¦ 0O17 ¦ 0b11 ¦ -0X1f ¦ 0x_1E ¦ 1_000 ¦ 1_ ¦ 1__0 ¦ 08 ¦ 0b2 ¦ 0o8 ¦ 0x ¦ 0b ¦ 0b1.1
-1. ¦ .5 ¦ -.5e1 ¦ 08.5 ¦ 1_0.2_5 ¦ 1_.5 ¦ 1E3 ¦ 1e-7 ¦ 1e ¦ 1e999 ¦ 0x1.8p1 ¦ 0x.8p0 ¦ 0x1.8 ¦ 0x1p ¦ - ¦ +. ¦ 1.2.3 ¦ 5Gi
+1. ¦ .5 ¦ -.5e1 ¦ 08.5 ¦ 1_0.2_5 ¦ 1_.5 ¦ 1E3 ¦ 1e-7 ¦ 1e ¦ 1e999 ¦ 0x1.8p1 ¦ 0x.8p0 ¦ 0x1.8 ¦ 0x1p ¦ - ¦ +. ¦ 1.2.3
+5Gi
 9223372036854775807 | toString ¦ -9223372036854775808 | quote ¦ 18446744073709551616 ¦ 1+2 ¦ 1-a ¦ 1 - 2 ¦ 1 * 2
 .Values.my-key ¦ .Values.list[0] ¦ .Values.list.0 ¦ $a-b ¦ $a=1 ¦ .Values. ¦ .. ¦ .Values} ¦ .Values } ¦ a:b ¦ true.a
 list 9007199254740993 (typeOf 9007199254740993) (add1 9007199254740993) (eq 9007199254740993 9007199254740992)
 1 }}{{ if (not 1) and (not 2) }}{{ end ¦ 1 }}{{ with .Values.text }}{{ .Values.text }}{{ end
 (1 ¦ 1) ¦ () ¦ 1 | ¦ | 1 ¦ 1 || 2 ¦ 1 | 2 ¦ 1, 2 ¦ !true ¦ 1 == 1 ¦ nil ¦ if ¦ quote end ¦ quote(1) ¦ list.a ¦ (1 |)
 unknown 'abc' ¦ 1⏎| quote "a ¦ .Values.text 1 ¦ trunc 0x2 "abc" ¦ upper 0x2 ¦ 1 }}{{ $new = 2 ¦ 1 }}{{ $a, $b := 2
-1 }}{{/* a ¦ 1 }}{{/* a */  ¦ 1 }}{{ /* a */ ¦ 1 }}{{-1 ¦ 1 }}{{ else ¦ 1 }}{{ end 1 ¦ 1 }}{{ break ¦ 1 }}{{ template 'a'
+1 }}{{/* a ¦ 1 }}{{/* a */  ¦ 1 }}{{ /* a */ ¦ 1 }}{{-1 ¦ 1 }}{{ else ¦ 1 }}{{ end 1 ¦ 1 }}{{ break
+1 }}{{ template 'a'
 1 }}{{ if 1 }}{{ else }}{{ else ¦ 1 }}{{ with 1 }}{{ else if 1 }}{{ end ¦ 1 }}{{ if 1 }}{{ define "a" }}{{ end }}{{ end
 1 }}{{ range $a, 1 ¦ 1 }}{{ range "a" }}{{ end ¦ 1 }}{{ define "a" }}1{{ end }}{{ define "a" }}2{{ end
 `);
@@ -149,7 +152,8 @@ upper ¦ lower ¦ title ¦ untitle ¦ swapcase ¦ camelcase ¦ snakecase ¦ keba
 nospace | quote
 trunc 3 ¦ trunc -2 ¦ substr 1 4 ¦ abbrev 6 ¦ abbrevboth 5 9 ¦ wrap 5 ¦ wrapWith 4 "|" ¦ trimAll "Gé🚀" ¦ replace "" "."
 splitList "" ¦ b64enc ¦ b32enc ¦ b64dec ¦ sha1sum ¦ adler32sum ¦ urlquery ¦ js ¦ html ¦ toYaml ¦ lt "\uffff"
-trunc 3 | quote ¦ trunc 3 | b64enc ¦ trunc 3 | upper ¦ trunc 3 | toYaml ¦ b64enc | b64dec ¦ printf "%20s|%-6.3[1]q|%[1]x"
+trunc 3 | quote ¦ trunc 3 | b64enc ¦ trunc 3 | upper ¦ trunc 3 | toYaml ¦ b64enc | b64dec
+printf "%20s|%-6.3[1]q|%[1]x"
 regexFind "^.{4}" ¦ regexMatch "^\\w+$" ¦ regexMatch "^\\pL+$" ¦ regexMatch "(?i)GRÖ" ¦ indent 1001 | len
 `);
 
@@ -164,7 +168,8 @@ export const callsOnText = (): string[] => [
   ...table(String.raw`
 list (toYaml "a\u0085b") (trim "a\u0085") (index "ö" 1) (regexReplaceAll "." "ö🚀" "x") (regexSplit "" "ö🚀a" -1)
 list (b64dec "/w==" | b64enc) (b64dec "YQ=")
-printf "%05d|%+d|%x|%#o|%c|%q|%b|%.3d|% d" -42 1 255 8 246 246 5 7 1 ¦ printf "%s|%d|%5v|%!|%" .Values.list .Values.map true 1
+printf "%05d|%+d|%x|%#o|%c|%q|%b|%.3d|% d" -42 1 255 8 246 246 5 7 1
+printf "%s|%d|%5v|%!|%" .Values.list .Values.map true 1
 printf "%.2f|%.0f|%08.3f|%e|%g|%.3g|%.2s" 0.125 2.5 -1.5 1234.5 1e21 1234.5 1234.5
 `),
 ];
