@@ -93,11 +93,14 @@ function lossesOf(ended: readonly [Outage, ...Outage[]], seen: VisibleState): Pa
   const hosts = new Set(ended.map(({ problem }) => firstPart(problem.subject.id)));
   const now = userPods(seen).filter(({ look, phase }) => look !== "terminating" && phase !== "Failed");
   const [old, current] = [before, now].map((pods) => new Set(pods.map(({ uid }) => uid)));
-  const gone = before.filter(({ uid }) => !current?.has(uid));
+  const gone = before.filter(({ uid }) => !current?.has(uid) && seen.pods.get(uid)?.phase !== "Succeeded");
   const own = gone.filter(({ node }) => hosts.has(node));
   let [replacedPods, movedPods] = [0, 0];
-  for (const [workload, { length }] of Map.groupBy(own, (pod) => pod.workload)) {
-    const added = now.filter((pod) => pod.workload === workload && pod.node !== "" && !old?.has(pod.uid));
+  // A rollout's new pods have another owner, and replace no loss.
+  for (const [owner, { length }] of Map.groupBy(own, (pod) => pod.owner)) {
+    const added = now.filter(
+      (pod) => owner !== "" && pod.owner === owner && pod.node !== "" && !old?.has(pod.uid),
+    );
     replacedPods += Math.min(length, added.length);
     movedPods += Math.min(length, added.filter(({ node }) => !hosts.has(node)).length);
   }

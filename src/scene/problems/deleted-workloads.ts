@@ -1,7 +1,7 @@
 /** Remembers the deleted workloads, whose Services select no pods although their selectors are right. */
 import type { Cluster } from "../../cluster/cluster";
 import { controllerOf } from "../../kubernetes/api/objects/meta";
-import type { Service } from "../../kubernetes/api/types";
+import type { ApiObject, Service } from "../../kubernetes/api/types";
 import { at, isRecord } from "../../shared/data/record";
 
 interface DeletedWorkload {
@@ -22,12 +22,19 @@ const MAX_REMEMBERED = 200;
 
 const records = new WeakMap<Cluster, { readonly lastFact: number; readonly all: DeletedWorkload[] }>();
 
+const isSame = ({ kind, namespace, name }: DeletedWorkload, object: ApiObject): boolean =>
+  kind === object.kind && namespace === object.metadata.namespace && name === object.metadata.name;
+
 /** Old facts drop their objects, so each is read once. */
 function deletedWorkloads(cluster: Cluster): readonly DeletedWorkload[] {
   const { trace } = cluster.kernel;
   const { lastFact = 0, all = [] } = records.get(cluster) ?? {};
   for (const fact of trace.factsAfter(lastFact)) {
-    const object = fact.kind === "object" && !fact.data.next ? fact.data.prev : undefined;
+    const { prev, next } = fact.kind === "object" ? fact.data : {};
+    // A workload that was created again is judged by its new labels.
+    const known = next && !prev ? all.findIndex((one) => isSame(one, next)) : -1;
+    if (known >= 0) all.splice(known, 1);
+    const object = next ? undefined : prev;
     if (!object || !WORKLOAD_KINDS.has(object.kind) || controllerOf(object)) continue;
     const labels = at(object, `${object.kind === "Pod" ? "" : "spec.template."}metadata.labels`);
     const { namespace, name = "" } = object.metadata;

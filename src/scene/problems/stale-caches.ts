@@ -60,10 +60,11 @@ function diverges({ def, revision, objects, selects }: Cache, store: EtcdView): 
 function cacheOf(informer: InspectedInformer): Cache {
   const { def, options, resourceVersion } = informer;
   const { namespace, fieldSelector = "", labelSelector = "" } = options;
+  const [fields, labels] = [compileFieldSelector(def, fieldSelector), parseLabelSelector(labelSelector)];
   const selects = (object: ApiObject): boolean =>
     (!namespace || namespace === object.metadata.namespace) &&
-    compileFieldSelector(def, fieldSelector).matches(object) &&
-    parseLabelSelector(labelSelector).matches(object.metadata.labels);
+    fields.matches(object) &&
+    labels.matches(object.metadata.labels);
   return { def, revision: Number(resourceVersion), objects: informer.list(), selects };
 }
 
@@ -82,7 +83,9 @@ const REVISIONS_PER_CHECK = 10;
 
 function isStale(process: Process, store: EtcdView): boolean {
   const known = results.get(process);
-  if (known?.store === store && store.revision < known.revision + REVISIONS_PER_CHECK) return known.isStale;
+  // A cache that has agreed with the replaced data stays right.
+  if (known?.store === store && (!known.isStale || store.revision < known.revision + REVISIONS_PER_CHECK))
+    return known.isStale;
   const found = cachesOf(process).some((cache) => diverges(cache, store));
   results.set(process, { store, revision: store.revision, isStale: found });
   return found;

@@ -176,4 +176,9 @@ it("explains an empty Service by its deleted Deployment, and blames no field", (
   const text = textOf(story.type(45, "kubectl delete deployment web").slice(-1));
   expect(text).toContain("the Deployment web was deleted");
   expect(story.scene.problems.filter(({ check }) => check?.field === "spec.selector")).toEqual([]);
+
+  const manifest = "kubectl create deployment web --image=nginx:1.27 --dry-run=client -o yaml";
+  story.type(45, `${manifest} | sed 's/app: web/app: wbe/' | kubectl create -f -`);
+  expect(story.scene.problems.filter(({ similar }) => similar?.deletedKind)).toEqual([]);
+  expect(story.scene.problems.map(({ check }) => check?.field)).toContain("spec.selector");
 });

@@ -36,7 +36,9 @@ function withoutLink(problem: Problem): Problem {
       follows: _root,
       ...symptom
     } = problem;
-    return symptom;
+    if (symptom.key !== "pods") return symptom;
+    const { isUnknown: _lostFromEtcd, ...values } = symptom.values;
+    return { ...symptom, values };
   }
   if (problem.key === "create-failed") return { key: problem.key, values: problem.values, severity, subject };
   if (problem.key !== "pods") return { key: "undisclosed", values: {}, severity, subject };

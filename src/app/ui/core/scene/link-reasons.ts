@@ -110,6 +110,9 @@ const linesOf = (problem: Problem): Reason[] => [
   { key: "link-detail", values: { problem } },
 ];
 
+/** These name a cause, or its cure, even if no link is broken. */
+const CAUSES: ReadonlySet<ReasonKey> = new Set(["obstacle", "drain-blocked", "drain-waits"]);
+
 /** These would call a failing component fine, or stopped on purpose. */
 const UNTRUE_OF_FAILURE: ReadonlySet<ReasonKey> = new Set(["not-started", "stands-by", "runs", "leads"]);
 
@@ -152,8 +155,12 @@ export function withLinks(
   ).slice(0, MAX_LINKS);
   if (conceals) {
     const isShown = ({ key }: Reason): boolean =>
-      key !== "obstacle" && (links.length === 0 || !REVEALING.has(key));
-    return { ...why, reasons: why.reasons.filter(isShown) };
+      !CAUSES.has(key) && (links.length === 0 || !REVEALING.has(key));
+    return {
+      ...why,
+      really: why.really.filter(({ key }) => !CAUSES.has(key)),
+      reasons: why.reasons.filter(isShown),
+    };
   }
   const { follows } = problems.find((problem) => problem.follows && isAbout(entity, problem, scene)) ?? {};
   const ofData = problems.find((problem) => isOfEtcdData(problem) && hasPart(problem, entity));

@@ -59,7 +59,7 @@ function useWithLinks(
     const scene = currentScene();
     if (found && conceals && restriction())
       return { ...found, why: { ...found.why, really: [], reasons: [] } };
-    if (!found || !scene || links.length === 0) return found;
+    if (!found || !scene || (links.length === 0 && !conceals)) return found;
     return { ...found, why: withLinks(found.why, { kind, id }, links, scene, conceals) };
   }, [found, kind, id, links, conceals]);
 }
