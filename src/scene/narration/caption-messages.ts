@@ -198,7 +198,7 @@ export interface MasterMessages {
   "you-added-master": object;
   "you-removed-master": OfHost;
   "you-replaced-master": OfHost;
-  "master-step": Omit<MasterStepFact, "status">;
+  "master-step": Omit<MasterStepFact, "status"> & { readonly lacksMember?: true };
   "master-step-failed": Omit<MasterStepFact, "status">;
   "master-procedure": OfHost & {
     readonly operation: MasterOperation;

@@ -127,6 +127,10 @@ function recount(beat: Beat, seen: VisibleState): Beat {
         ? { ...beat, values: { ...beat.values, hasDeadBackend: true } }
         : beat;
     }
+    case "master-step":
+      return beat.values.step === "join" && seen.health.etcdUp < seen.health.etcdTotal
+        ? { ...beat, values: { ...beat.values, lacksMember: true } }
+        : beat;
     case "you-set-traffic":
       return withFixedWorkload(beat, seen);
     case "quorum-back":

@@ -31,7 +31,12 @@ export const masterCaptions: MasterCaptions = {
   "you-added-master": () => "Du hast einen weiteren Master angefordert.",
   "you-removed-master": ({ host }) => `Du hast das Entfernen von ${host} angefordert.`,
   "you-replaced-master": ({ host }) => `Du hast das Ersetzen von ${host} angefordert.`,
-  "master-step": ({ operation, host, step, line, isRollback }) => {
+  "master-step": ({ operation, host, step, line, isRollback, lacksMember }) => {
+    if (lacksMember)
+      return [
+        `${host} kann nicht beitreten, solange ein etcd-Mitglied fehlt.`,
+        "kubeadm versucht es etwa vier Minuten lang. Starte das Mitglied, um das Warten zu beenden.",
+      ];
     const sentence = (isRollback ? "Rollback: " : "") + STEPS[step](host, operation === "add" && !isRollback);
     return line === "" ? sentence : [sentence, shortCommand(line)];
   },

@@ -315,7 +315,7 @@ const reasons: WhyMessages["reasons"] = {
   "provider-machine": ({ host }) =>
     `Der Cloud-Anbieter betreibt ${host}. Die Maschine ist kein Node deines Clusters.`,
   "not-joined": ({ host }) =>
-    `${host} ist dem Cluster nicht beigetreten: Es gibt keinen Node mit diesem Namen.`,
+    `Es gibt kein Node-Objekt namens ${host}. Ein Kubelet registriert seinen Node nur beim Start.`,
   silent: ({ host, seconds }) =>
     `${host} hat keinen Heartbeat geschickt und gilt seit ${span(seconds)} als NotReady.`,
   unready: ({ host, message }) => `${host} ist nicht bereit${because(message)}`,

@@ -35,7 +35,12 @@ export const masterCaptions: MasterCaptions = {
   "you-added-master": () => "You started adding a master.",
   "you-removed-master": ({ host }) => `You started removing ${host}.`,
   "you-replaced-master": ({ host }) => `You started replacing ${host}.`,
-  "master-step": ({ operation, host, step, line, isRollback }) => {
+  "master-step": ({ operation, host, step, line, isRollback, lacksMember }) => {
+    if (lacksMember)
+      return [
+        `${host} cannot join while a member of etcd is down.`,
+        "kubeadm retries for about four minutes. Start that member to end the wait.",
+      ];
     const sentence =
       (isRollback ? "Rolling back: " : "") + STEPS[step](host, operation === "add" && !isRollback);
     return line === "" ? sentence : [sentence, shortCommand(line)];

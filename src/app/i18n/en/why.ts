@@ -333,7 +333,8 @@ const reasons: WhyMessages["reasons"] = {
   },
 
   "provider-machine": ({ host }) => `The cloud provider runs ${host}. It is not a Node of your cluster.`,
-  "not-joined": ({ host }) => `${host} has not joined the cluster: there is no Node of that name.`,
+  "not-joined": ({ host }) =>
+    `There is no Node object named ${host}. A kubelet registers its Node only when it starts.`,
   silent: ({ host, seconds }) =>
     `${host} is not sending heartbeats, and has been NotReady for ${span(seconds)}.`,
   unready: ({ host, message }) => `${host} is not ready${because(message)}`,

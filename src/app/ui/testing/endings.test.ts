@@ -182,3 +182,12 @@ it("explains an empty Service by its deleted Deployment, and blames no field", (
   expect(story.scene.problems.filter(({ similar }) => similar?.deletedKind)).toEqual([]);
   expect(story.scene.problems.map(({ check }) => check?.field)).toContain("spec.selector");
 });
+
+it("says that a join waits for a member of etcd, whose start ends the wait", () => {
+  const story = new Story({ masters: 3, workers: 1 });
+  story.do(80, off("master-3"));
+  expect(textOf(story.do(40, { type: "add-master" }).slice(-1))).toContain(
+    "master-4 cannot join while a member of etcd is down",
+  );
+  expect(textOf(story.do(120, on("master-3")))).toContain("master-4 has joined the control plane");
+});
