@@ -1,5 +1,4 @@
 /** Fragments of the kubectl commands shown next to stage actions. */
-import { shellWord } from "../../../../shared/text/shell-word";
 
 export interface NamedObject {
   readonly kind: string;
@@ -13,10 +12,6 @@ export const namespaceFlag = (namespace: string): string =>
 /** `kubectl VERB TYPE/NAME`. @param rest follows the name, with its leading space */
 export const kubectlLine = (verb: string, { kind, name, namespace }: NamedObject, rest = ""): string =>
   `kubectl ${verb} ${kind.toLowerCase()}/${name}${rest}${namespaceFlag(namespace)}`;
-
-/** @param container `*` for all */
-export const setImageLine = (object: NamedObject, container: string, image: string): string =>
-  kubectlLine("set image", object, ` ${shellWord(`${container}=${image}`)}`);
 
 /** Converts `resource/namespace/name` or `resource/name` to kubectl arguments. */
 export function objectArgs(subject: string): string {

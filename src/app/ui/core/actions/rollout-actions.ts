@@ -4,7 +4,7 @@ import { shellWord } from "../../../../shared/text/shell-word";
 import { text } from "../../../i18n/text";
 import type { WorkloadView } from "../../../worker/protocol/protocol";
 import { brokenImageOf, imageChoices, nextImageOf } from "./images";
-import { kubectlLine, setImageLine } from "./kubectl-args";
+import { kubectlLine } from "./kubectl-args";
 import { workloadOf } from "./pod-actions";
 import { prompt } from "./prompt";
 import { attempt, isScalable, runOrToast } from "./requests";
@@ -47,7 +47,7 @@ const run = (label: string, line: string): void => attempt(label, runOrToast(lab
 const hasRollouts = ({ kind }: WorkloadView): boolean => ROLLOUT_KINDS.has(kind);
 
 const imageLine = (workload: WorkloadView, image: string | undefined): string | undefined =>
-  image && setImageLine(workload, workload.container?.name ?? "*", image);
+  image && kubectlLine("set image", workload, ` ${shellWord(`${workload.container?.name ?? "*"}=${image}`)}`);
 
 /** Prompts for an image and sets it. */
 export function changeImage(workload: WorkloadView): void {

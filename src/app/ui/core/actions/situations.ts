@@ -4,10 +4,7 @@ import { menuMessages } from "../../../i18n/menus";
 import { currentScene, DEFAULT_CONFIG, useCluster } from "../scene/cluster-store";
 import { startSession } from "../session/stage";
 import { run } from "../session/session-transport";
-import { requestOrToast, attempt, runOrToast } from "./requests";
-import { setImageLine } from "./kubectl-args";
-
-const WEB = { kind: "Deployment", namespace: "default", name: "web" } as const;
+import { requestOrToast, attempt } from "./requests";
 
 export const SITUATION_IDS = ["quorum", "image", "crash", "selector", "room"] as const;
 type SituationId = (typeof SITUATION_IDS)[number];
@@ -25,8 +22,13 @@ const mastersOf = ({ hosts }: Scene): string[] =>
 const request = (id: SituationId, spec: HttpRequestSpec): Promise<unknown> =>
   requestOrToast(menuMessages().failures[id].label, spec);
 
-const setImage = (id: SituationId, image: string): Promise<void> =>
-  runOrToast(menuMessages().failures[id].label, setImageLine(WEB, "*", image));
+const changeContainer = (id: SituationId, change: object): Promise<unknown> =>
+  request(id, {
+    method: "PATCH",
+    path: "/apis/apps/v1/namespaces/default/deployments/web",
+    headers: { "content-type": "application/strategic-merge-patch+json" },
+    body: { spec: { template: { spec: { containers: [{ name: "web", ...change }] } } } },
+  });
 
 /** The faults of each preset. They are applied as user actions, so that they can be undone. */
 const SITUATIONS: Readonly<Record<SituationId, Step>> = {
@@ -35,8 +37,8 @@ const SITUATIONS: Readonly<Record<SituationId, Step>> = {
     await off(first);
     await off(second);
   },
-  image: () => setImage("image", "kubarium/nothing:1.0"),
-  crash: () => setImage("crash", "kubarium/crash:1.0"),
+  image: () => changeContainer("image", { image: "kubarium/nothing:1.0" }),
+  crash: () => changeContainer("crash", { image: "kubarium/crash:1.0" }),
   selector: () =>
     request("selector", {
       method: "PATCH",
@@ -44,19 +46,7 @@ const SITUATIONS: Readonly<Record<SituationId, Step>> = {
       headers: { "content-type": "application/merge-patch+json" },
       body: { spec: { selector: { app: "wbe" } } },
     }),
-  room: () =>
-    request("room", {
-      method: "PATCH",
-      path: "/apis/apps/v1/namespaces/default/deployments/web",
-      headers: { "content-type": "application/strategic-merge-patch+json" },
-      body: {
-        spec: {
-          template: {
-            spec: { containers: [{ name: "web", resources: { requests: { cpu: "64" } } }] },
-          },
-        },
-      },
-    }),
+  room: () => changeContainer("room", { resources: { requests: { cpu: "64" } } }),
 };
 
 async function begin(id: SituationId): Promise<void> {
