@@ -10,7 +10,7 @@ function causeText(values: ComponentDiagnosis): string {
     case "exits":
       return `${name} endet mit Exit-Code ${values.code}${quoted(values.error)}`;
     case "disabled":
-      return `Die Unit ${name} ist deaktiviert und startete beim Booten nicht. Führe systemctl enable --now ${name} aus.`;
+      return `Die Unit ${name} ist deaktiviert und startete nicht. Führe systemctl enable --now ${name} aus.`;
     case "unmounted":
       return (
         `${name} endet${quoted(values.error)} ` +

@@ -23,7 +23,7 @@ it("keeps the pods' names from the deletion to the sequence of the scaling", asy
     Object.values((await open(id)).show(step).pods)
       .map(({ name }) => name)
       .toSorted();
-  expect(await namesAt("scaling", 0)).toEqual(await namesAt("controllers", 3));
+  expect(await namesAt("scaling", 0)).toEqual(await namesAt("controllers", 4));
   expect(await namesAt("watches", 0)).toEqual(await namesAt("scaling", 7));
 });
 
