@@ -100,10 +100,12 @@ function etcdOf(
   const isReachable = (a: Host, b: Host): boolean =>
     a === b || !(isCut(network, a, b) || arePeersBarred(a, b));
   const groups = voters.map(({ host }) => voters.filter((other) => isReachable(host, other.host)).length);
+  // A learner that has just started knows no cluster yet, and cannot form one.
+  const { length } = clusters.filter((all) => all.some(({ member }) => member.voters.includes(member.id)));
   return {
     members: newest?.member.voters.length ?? 0,
     together: Math.max(0, ...groups),
-    ...(clusters.length > 1 && { clusters: clusters.length }),
+    ...(length > 1 && { clusters: length }),
   };
 }
 
