@@ -127,11 +127,7 @@ describeLab(await loadLab("architecture"), {
         "ngnix:1.27",
         /Failed to pull image "ngnix:1.27"/,
       ],
-      "no tag": [
-        file(workload({ container: { image: "nginx" } })),
-        "must be nginx:1.27",
-        /Image: +nginx\n/,
-      ],
+      "no tag": [file(workload({ container: { image: "nginx" } })), "must be nginx:1.27", /Image: +nginx\n/],
       "another name": [
         file(workload({ name: "nginx" })),
         'There is no workload "web"',

@@ -338,8 +338,9 @@ describe("the notes below the result", () => {
   });
 
   it("tell a result that is cut off from an empty one", async () => {
-    const render = await renderOf({ "templates/a.yaml": '{{ repeat 40000 "\\n" }}' });
-    expect(isResultTruncated(render, "templates/a.yaml")).toBe(true);
+    // Helm renders the last file first.
+    const render = await renderOf({ "templates/z.yaml": '{{ repeat 40000 "\\n" }}' });
+    expect(isResultTruncated(render, "templates/z.yaml")).toBe(true);
     expect(resultLines(render, SERVICE)).toBeUndefined();
     expect(isResultTruncated(await renderOf({}), SERVICE)).toBe(false);
   });
