@@ -12,7 +12,7 @@ import { idle, open, loadPage } from "./fixtures/page";
 const captionFor = (page: Page, key: string): Locator => page.locator(`[data-caption="${key}"]`);
 
 /** The live region that announces each caption to screen readers. */
-const spoken = (page: Page): Locator => page.locator("[aria-live=polite]");
+const spoken = (page: Page): Locator => page.locator("[aria-live=polite][aria-atomic]");
 
 test("one click powers off a worker, and captions narrate the recovery in order", async ({ page }) => {
   await page.goto("/");

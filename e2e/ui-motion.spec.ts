@@ -36,7 +36,7 @@ const watch = (page: Page): Promise<void> =>
           watched.log.push(`=${name}`);
       for (const [one, name] of now) if (!flying.has(one)) watched.log.push(`+${name}`);
       flying = now;
-      const spoken = document.querySelector("[aria-live=polite]")?.textContent ?? "";
+      const spoken = document.querySelector("[aria-live=polite][aria-atomic]")?.textContent ?? "";
       if (spoken !== "" && spoken !== watched.spoken.at(-1)) watched.spoken.push(spoken);
     }).observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
   });
