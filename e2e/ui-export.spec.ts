@@ -118,7 +118,7 @@ test("exports the steps that a clicker shows, of a moment with a question and of
     // The page has just written this file.
     const file = JSON.parse(await deck.save()) as { moments: { question?: object; view: object }[] };
     const asking = file.moments.find(({ question }) => question);
-    const still = { plays: undefined, question: undefined, text: undefined, body: undefined };
+    const still = { plays: undefined, question: undefined, text: undefined, stepBody: undefined };
     const tour = { ...asking, ...still, title: "A tour", view: { tour: { stop: 6 } } };
     await deck.open(JSON.stringify({ ...file, moments: [asking, tour] }));
     await deck.show(0);
