@@ -133,7 +133,7 @@ test("exports the steps that a clicker shows, of a moment with a question and of
 
   await page.keyboard.press("Escape");
   const shownText = (): Promise<string[]> =>
-    page.locator("[data-slide-title], [data-slide-caption] > p").allTextContents();
+    page.locator("[data-slide-title], [data-slide-caption] > p, [data-slide-body] p").allTextContents();
   for (const [title, caption] of slides) {
     const expected = `${title}${caption}`.replaceAll("&apos;", "'").replaceAll("&quot;", '"');
     await expect.poll(async () => (await shownText()).join("")).toBe(expected);
