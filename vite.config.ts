@@ -124,7 +124,10 @@ export default defineConfig({
     fsModuleCache: false,
     // Every project inherits this list. `.ci/test.mjs` sets the tier.
     exclude: testsOutside(process.env["KUBARIUM_TEST_TIER"]),
-    tags: [{ name: "soak", description: "Repeats a check on more data. `npm run test:ci` leaves it out." }],
+    tags: [{ name: "soak", description: "Repeats a check on more data. `npm run test:ci` runs one shard." }],
+    ...(process.env["KUBARIUM_SHARD"] ? { runner: ".ci/shard-runner.mjs" } : {}),
+    // `.ci/samples.mjs` needs the line of each case. The quick tier has no soak cases.
+    includeTaskLocation: process.env["KUBARIUM_TEST_TIER"] !== "quick",
     // Generous, so a busy machine fails no test. Performance is measured elsewhere.
     testTimeout: 240_000,
     hookTimeout: 240_000,

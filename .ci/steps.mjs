@@ -1,6 +1,7 @@
 // @ts-check
 /** The test steps, in start order. */
 import path from "node:path";
+import { unsampledCalls, vitestCases } from "./samples.mjs";
 import {
   countPlaywright,
   countVitest,
@@ -14,6 +15,7 @@ import {
 const VITEST = "node_modules/vitest/vitest.mjs";
 const PLAYWRIGHT = "node_modules/@playwright/test/cli.js";
 const E2E_REPORT = "reports/playwright.json";
+const E2E_REPORTERS = "list,json,./.ci/shard-reporter.mjs";
 /** The compiler and the linter are Go programs. Another step has the second core, and memory is cheaper than CPU. */
 const GO_ENV = { GOMAXPROCS: "1", GOGC: "400" };
 
@@ -31,6 +33,7 @@ export const PREREQUISITES = {
  * @property {(report: any) => string[]} failures
  * @property {(report: any) => string[]} [flaky] the cases that passed only on a retry
  * @property {(report: any) => import("./summary.mjs").Timed[]} times
+ * @property {(report: any) => string[]} [problems] fail the step, although its cases passed
  *
  * @typedef {object} Check
  * @property {string} name
@@ -55,7 +58,13 @@ function vitest(name, ...chosen) {
   return {
     args: [VITEST, "run", "--reporter=default", "--reporter=json", `--outputFile.json=${file}`, ...chosen],
     filters: { excluded: ["--tagsFilter=!soak"], only: ["--tagsFilter=soak", "--passWithNoTests"] },
-    report: { file, count: countVitest, failures: vitestFailures, times: vitestTimes },
+    report: {
+      file,
+      count: countVitest,
+      failures: vitestFailures,
+      times: vitestTimes,
+      problems: (report) => unsampledCalls(vitestCases(report)),
+    },
   };
 }
 
@@ -196,7 +205,14 @@ export const CHECKS = [
     // Replays the runs recorded by the `lessons` step.
     after: ["build", "recordings", "lessons", "unit", "clients"],
     needs: ["browser", "clients", "nats"],
-    args: [PLAYWRIGHT, "test", "--config", "e2e/playwright.config.ts", "--reporter=list,json", "--retries=1"],
+    args: [
+      PLAYWRIGHT,
+      "test",
+      "--config",
+      "e2e/playwright.config.ts",
+      `--reporter=${E2E_REPORTERS}`,
+      "--retries=1",
+    ],
     filters: { excluded: ["--grep-invert=@soak"], only: ["--grep=@soak", "--pass-with-no-tests"] },
     env: { CI: "1", PLAYWRIGHT_JSON_OUTPUT_NAME: path.resolve(E2E_REPORT) },
     report: {

@@ -7,20 +7,22 @@ import { relativePath } from "./files.mjs";
  * @typedef {{ passed: number, failed: number, skipped: number }} Count
  * @typedef {{ name: string, ok: boolean, count?: Count | undefined }} Step
  * @typedef {{ name: string, seconds: number, cpuSeconds?: number | undefined }} Timed
- * @typedef {"included" | "excluded" | "only"} SoakCases which cases with the tag `soak` a run has
+ * @typedef {"included" | "excluded" | "only"} SoakCases which cases with the tag `soak` a run has. A shard limits
+ *   them further.
  */
 
 /** @param {string} file */
 const shownPath = (file) => relativePath(".", file);
 
 /**
- * Vitest reports the cases that a tag filter leaves out as skipped. They are not counted, since a skip signals a
- * missing program.
+ * Vitest reports the cases that a tag filter or a shard leaves out as skipped. They are not counted, since a skip
+ * signals a missing program.
  * @param {any} report vitest's JSON report @param {SoakCases} soakCases @returns {Count}
  */
 export function countVitest(report, soakCases) {
-  /** @param {{ tags: string[] }} test */
-  const isFilteredOut = ({ tags }) => soakCases === (tags.includes("soak") ? "excluded" : "only");
+  /** @param {{ tags: string[], meta?: { isInOtherShard?: boolean } }} test */
+  const isFilteredOut = ({ tags, meta }) =>
+    meta?.isInOtherShard === true || soakCases === (tags.includes("soak") ? "excluded" : "only");
   const tests = report.testResults.flatMap((/** @type {any} */ file) => file.assertionResults);
   return {
     passed: report.numPassedTests,
@@ -51,7 +53,7 @@ export function vitestFailures(report) {
 }
 
 /** @param {any} suite of Playwright's JSON report @returns {any[]} all tests in it */
-const specsIn = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsIn)];
+export const specsIn = (suite) => [...(suite.specs ?? []), ...(suite.suites ?? []).flatMap(specsIn)];
 
 /** @param {any} spec of Playwright's JSON report @returns {string} */
 const firstFailureOf = (spec) =>
@@ -102,16 +104,16 @@ export function timeLines(all) {
   );
 }
 
-/** CI stops a run after 90 minutes, and its machines differ in speed by half. */
-const WARNING_MINUTES = 50;
+/** CI's run may take 80 minutes, and its machines differ in speed by half. */
+const WARNING_MINUTES = 70;
 
 /**
- * @param {number} seconds of all tiers that ran @param {SoakCases} soakCases
- * @returns {string[]} the total, and a warning if CI's run, which excludes the soak cases, is too long
+ * @param {number} seconds of all tiers that ran @param {boolean} hasAllSoakCases
+ * @returns {string[]} the total, and a warning if CI's run, which has one shard of the soak cases, is too long
  */
-export function durationLines(seconds, soakCases) {
+export function durationLines(seconds, hasAllSoakCases) {
   const line = `Total: ${(seconds / 60).toFixed(1)} minutes`;
-  if (soakCases !== "excluded" || seconds <= WARNING_MINUTES * 60) return [line];
+  if (hasAllSoakCases || seconds <= WARNING_MINUTES * 60) return [line];
   return [line, `Warning: the tests took over ${WARNING_MINUTES} minutes. Make the slowest files cheaper.`];
 }
 

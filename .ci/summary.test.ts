@@ -94,12 +94,11 @@ it("lists the slowest files", () => {
   expect(timeLines(files)).toEqual(["    24.0 s  e2e/a.spec.ts", "     1.5 s  src/a.test.ts"]);
 });
 
-it("warns only when a run without soak cases takes over 50 minutes", () => {
-  expect(durationLines(3000, "excluded")).toEqual(["Total: 50.0 minutes"]);
-  expect(durationLines(3030, "excluded")).toEqual([
-    "Total: 50.5 minutes",
-    expect.stringMatching(/^Warning: .* 50 minutes/),
+it("warns only when a run without the whole soak tier takes over 70 minutes", () => {
+  expect(durationLines(4200, false)).toEqual(["Total: 70.0 minutes"]);
+  expect(durationLines(4230, false)).toEqual([
+    "Total: 70.5 minutes",
+    expect.stringMatching(/^Warning: .* 70 minutes/),
   ]);
-  expect(durationLines(3030, "included")).toEqual(["Total: 50.5 minutes"]);
-  expect(durationLines(3030, "only")).toEqual(["Total: 50.5 minutes"]);
+  expect(durationLines(4230, true)).toEqual(["Total: 70.5 minutes"]);
 });

@@ -11,6 +11,7 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import process from "node:process";
 import { measureCpu } from "./cpu-time.mjs";
+import { namedShard, ShardError, SHARDS, shardOfTree } from "./shards.mjs";
 import { CHECKS, PREREQUISITES, testsIn } from "./steps.mjs";
 import { cpuText, durationLines, slowest, summaryLine, timeLines, total } from "./summary.mjs";
 import { folderOf } from "./test-folders.mjs";
@@ -22,18 +23,20 @@ const SUMMARY = "reports/summary.json";
 const USAGE = `npm test                          static checks and quick unit tests
 npm run test:changed              static checks, and the tests that the uncommitted change can affect
 npm run test:changed -- REV       the same for all changes since that commit
-npm run test:ci                   the slow tests without the soak cases, with the total of the preceding npm test
+npm run test:ci                   the slow tests and one shard of the soak cases, with the total of npm test
 npm run test:soak                 the soak cases, which repeat checks on more data
 npm run test:full                 everything; like test:ci and test:soak, it needs npm run setup
 npm run test:full -- --remaining  the tests that the preceding npm test left out, with the total of both
-npm run test:ci -- unit e2e       the named steps, without their soak cases
+npm run test:ci -- unit e2e       the named steps, with one shard of their soak cases
 npm run test:soak -- unit e2e     the soak cases of the named steps
+KUBARIUM_SHARD=7 npm run …        limits the soak cases to that shard, of ${SHARDS}; test:ci chooses by the tree's hash
 npm test -- unit e2e              the named steps, in full:`;
 
 /**
  * @typedef {object} Selection
  * @property {"quick" | "slow" | "soak" | "all"} tier selects the steps and test files
  * @property {import("./summary.mjs").SoakCases} soakCases selects the cases in those files
+ * @property {number | undefined} [shard] limits the soak cases
  * @typedef {import("./steps.mjs").Check & Pick<Selection, "soakCases">} SelectedCheck
  */
 
@@ -72,13 +75,15 @@ function readJson(file) {
 
 /**
  * Exit code 0 does not prove that tests ran: a launcher may do nothing, or a filter may match nothing.
- * @param {SelectedCheck} check @param {import("./summary.mjs").Count | undefined} count from its report
- * @returns {string | undefined} why the step fails regardless of its exit code
+ * @param {SelectedCheck} check @param {unknown} parsed its report
+ * @returns {string[]} why the step fails regardless of its exit code
  */
-function reportProblem({ report, soakCases }, count) {
-  if (!report) return undefined;
-  if (!count) return `wrote no readable ${report.file}`;
-  return count.passed + count.failed === 0 && soakCases !== "only" ? "ran no test" : undefined;
+function reportProblems({ name, report, soakCases }, parsed) {
+  if (!report) return [];
+  if (!parsed) return [`${name} wrote no readable ${report.file}`];
+  const { passed, failed } = report.count(parsed, soakCases);
+  if (passed + failed === 0 && soakCases !== "only") return [`${name} ran no test`];
+  return report.problems?.(parsed) ?? [];
 }
 
 /** @param {SelectedCheck} check @param {boolean} alone whether no other step runs concurrently */
@@ -95,8 +100,8 @@ async function run(check, alone) {
   if (!alone) console.log(`${title}\n${captured.trimEnd()}`);
   const parsed = report && readJson(report.file);
   const count = parsed ? report?.count(parsed, soakCases) : undefined;
-  const problem = reportProblem(check, count);
-  const ok = succeeded && problem === undefined;
+  const problems = reportProblems(check, parsed);
+  const ok = succeeded && problems.length === 0;
   console.log(`== ${name}: ${ok ? "ok" : "FAILED"} (${seconds.toFixed(1)} s${cpuText(cpuSeconds)})`);
   const failures = parsed ? (report?.failures(parsed) ?? []) : [];
   return {
@@ -105,7 +110,7 @@ async function run(check, alone) {
     seconds,
     cpuSeconds,
     count,
-    failed: problem === undefined ? failures : [`${name} ${problem}`, ...failures],
+    failed: [...problems, ...failures],
     flaky: parsed ? (report?.flaky?.(parsed) ?? []) : [],
     files: parsed ? (report?.times(parsed) ?? []) : [],
   };
@@ -177,12 +182,21 @@ function quickResults() {
 
 /** @param {readonly string[]} args @param {boolean} hasNames whether steps or folders are named @returns {Selection} */
 function selectionOf(args, hasNames) {
-  if (args.includes("--soak")) return { tier: "soak", soakCases: "only" };
-  if (args.includes("--ci")) return { tier: hasNames ? "all" : "slow", soakCases: "excluded" };
-  if (hasNames) return { tier: "all", soakCases: "included" };
-  if (args.includes("--remaining")) return { tier: "slow", soakCases: "included" };
-  return { tier: args.includes("--full") ? "all" : "quick", soakCases: "included" };
+  const shard = namedShard();
+  if (args.includes("--soak")) return { tier: "soak", soakCases: "only", shard };
+  if (args.includes("--ci"))
+    return { tier: hasNames ? "all" : "slow", soakCases: "included", shard: shard ?? shardOfTree() };
+  if (hasNames) return { tier: "all", soakCases: "included", shard };
+  if (args.includes("--remaining")) return { tier: "slow", soakCases: "included", shard };
+  if (args.includes("--full")) return { tier: "all", soakCases: "included", shard };
+  return { tier: "quick", soakCases: "included" };
 }
+
+/** @param {Selection} selection @returns {string[]} */
+const shardLines = ({ shard }) =>
+  shard === undefined
+    ? []
+    : [`Soak shard ${shard} of ${SHARDS}. To run only its cases: KUBARIUM_SHARD=${shard} npm run test:soak`];
 
 /** @param {import("./steps.mjs").Check} check @param {Selection["tier"]} tier */
 const isInTier = (check, tier) =>
@@ -194,7 +208,8 @@ function applySelection(check, selection) {
   const { tier, soakCases } =
     selection.tier === "soak" && check.soak === "whole" ? { tier: "all", soakCases: "included" } : selection;
   const args = [...check.args, ...(check.filters?.[soakCases] ?? [])];
-  return { ...check, args, env: { KUBARIUM_TEST_TIER: tier, ...check.env }, soakCases };
+  const env = { KUBARIUM_TEST_TIER: tier, KUBARIUM_SHARD: String(selection.shard ?? ""), ...check.env };
+  return { ...check, args, env, soakCases };
 }
 
 /**
@@ -203,8 +218,9 @@ function applySelection(check, selection) {
  * @returns {Promise<number>} exit code
  */
 async function test(checks, selection, notes = []) {
-  const { tier, soakCases } = selection;
+  const { tier, soakCases, shard } = selection;
   const started = Date.now();
+  for (const line of shardLines(selection)) console.log(line);
   const { seconds: earlier, steps } = tier === "slow" ? quickResults() : { seconds: 0, steps: [] };
   rmSync("reports", { recursive: true, force: true });
   mkdirSync("reports");
@@ -216,7 +232,8 @@ async function test(checks, selection, notes = []) {
   console.log(["\nSteps:", ...timeLines(steps)].join("\n"));
   const files = slowest(steps.flatMap((step) => step.files));
   if (files.length > 0) console.log(["Slowest files:", ...timeLines(files)].join("\n"));
-  console.log([...durationLines(seconds, soakCases), ...notes].join("\n"));
+  const hasAllSoakCases = soakCases !== "excluded" && shard === undefined;
+  console.log([...durationLines(seconds, hasAllSoakCases), ...shardLines(selection), ...notes].join("\n"));
   const broken = steps.filter((step) => !step.ok).map((step) => step.name);
   const verdict = sum.passed > 0 ? "all steps ok" : "the selection has no tests";
   console.log(broken.length > 0 ? `\nfailed: ${broken.join(", ")}` : `\n${verdict}`);
@@ -257,10 +274,14 @@ if (wanted.some((arg) => HELP.has(arg))) {
 } else if (unknown.length > 0) {
   console.error(`No such step: ${unknown.join(", ")}. There are:\n${list}`);
   process.exitCode = 2;
-} else if (wanted.length > 0) {
-  const checks = CHECKS.filter(({ name }) => wanted.includes(name));
-  if (others.length > 0) checks.push(testsIn(others.flatMap((arg) => folderOf(arg) ?? [])));
-  process.exitCode = await test(checks, selectionOf(process.argv, true));
 } else {
-  process.exitCode = await test(CHECKS, selectionOf(process.argv, false));
+  const checks = CHECKS.filter(({ name }) => wanted.length === 0 || wanted.includes(name));
+  if (others.length > 0) checks.push(testsIn(others.flatMap((arg) => folderOf(arg) ?? [])));
+  try {
+    process.exitCode = await test(checks, selectionOf(process.argv, wanted.length > 0));
+  } catch (error) {
+    if (!(error instanceof ShardError)) throw error;
+    console.error(error.message);
+    process.exitCode = 2;
+  }
 }

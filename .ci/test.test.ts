@@ -1,4 +1,4 @@
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import {
   cpSync,
   existsSync,
@@ -12,7 +12,8 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { SHARDS } from "./shards.mjs";
 import { CHECKS, PREREQUISITES, testsIn } from "./steps.mjs";
 import { folderOf } from "./test-folders.mjs";
 
@@ -21,8 +22,12 @@ beforeEach(() => {
   folder = mkdtempSync(path.join(tmpdir(), "kubarium-test-"));
   const filter = (file: string): boolean => !file.endsWith(".ts");
   cpSync(import.meta.dirname, path.join(folder, ".ci"), { recursive: true, filter });
+  vi.stubEnv("KUBARIUM_SHARD", "");
 });
-afterEach(() => rmSync(folder, { recursive: true }));
+afterEach(() => {
+  vi.unstubAllEnvs();
+  rmSync(folder, { recursive: true });
+});
 
 const run = (...words: string[]) =>
   spawnSync(process.execPath, [".ci/test.mjs", ...words], { cwd: folder, encoding: "utf8" });
@@ -129,7 +134,7 @@ it("retries a failed browser case once, and lists it if it passes then", () => {
       if (test.info().retry < failures) throw new Error("too early");
     });`;
   installSpec(spec);
-  const { stdout } = run("--ci", "e2e");
+  const { stdout } = run("e2e");
   expect(stdout.trimEnd().split("\n").slice(-7)).toEqual([
     "failed: e2e",
     "  a.spec.ts:2 › fails 2",
@@ -139,6 +144,59 @@ it("retries a failed browser case once, and lists it if it passes then", () => {
     "    Error: too early",
     "2 passed, 1 failed, 0 skipped",
   ]);
+});
+
+/** The cases that each of two shards runs. Their titles begin with `case`. */
+const casesOfShards = (step: string): string[][] =>
+  ["3", "4"].map((shard) => {
+    vi.stubEnv("KUBARIUM_SHARD", shard);
+    const { status, stdout } = run("--ci", step);
+    expect([status, stdout]).toEqual([0, expect.stringMatching(/ passed, 0 failed, 0 skipped\n$/)]);
+    return stdout.match(/(?<=^ran case ).*/gm)?.sort() ?? [];
+  });
+
+it("runs the untagged browser cases, and an equal share of the soak cases, in each shard", () => {
+  installSpec(`import { test } from "@playwright/test";
+    for (let at = 0; at <= ${2 * SHARDS}; at++)
+      test("case " + at, at ? { tag: "@soak" } : {}, () => console.log("ran case " + at));`);
+  const [first = [], second = []] = casesOfShards("e2e");
+  expect([first.length, second.length]).toEqual([3, 3]);
+  expect(first.filter((name) => second.includes(name))).toEqual(["0"]);
+});
+
+/** Installs vitest with one test file. */
+function installTestFile(code: string): void {
+  installSpec("");
+  mkdirSync(path.join(folder, "src/a"), { recursive: true });
+  writeFileSync(
+    path.join(folder, "src/a/a.test.ts"),
+    `import { beforeAll, describe, it } from "vitest";\n${code}`,
+  );
+  const test = { tags: [{ name: "soak" }], runner: ".ci/shard-runner.mjs", includeTaskLocation: true };
+  writeFileSync(path.join(folder, "vite.config.mjs"), `export default ${JSON.stringify({ test })};`);
+}
+
+it("keeps a tagged suite in one shard, and skips the hooks of the others", () => {
+  installTestFile(`for (let at = 0; at <= ${SHARDS}; at++)
+    describe("suite " + at, at ? { tags: ["soak"] } : {}, () => {
+      beforeAll(() => console.log("ran case " + at + " hook"));
+      for (const name of "ab") it(name, () => console.log("ran case " + at + " " + name));
+    });`);
+  const suites = casesOfShards("a").map((cases) => {
+    const [, suite] = new Set(cases.map((name) => Number.parseInt(name, 10)));
+    expect(cases).toEqual([0, suite].flatMap((at) => [`${at} a`, `${at} b`, `${at} hook`]));
+    return suite;
+  });
+  expect(new Set(suites).size).toBe(2);
+});
+
+it("fails a step in which a call declares only soak cases", () => {
+  installTestFile(`for (const tags of [[], ["soak"]]) it("repeats " + tags, { tags }, () => {});
+    it("stands alone", { tags: ["soak"] }, () => {});`);
+  vi.stubEnv("KUBARIUM_SHARD", "1");
+  const { status, stdout } = run("--ci", "a");
+  expect(stdout.match(/\S+(?= declares only soak cases)/g)).toEqual(["src/a/a.test.ts:3"]);
+  expect(status).toBe(1);
 });
 
 it("limits a browser case together with its teardown and its retry, unless it is a soak case", () => {
@@ -202,7 +260,7 @@ function writeTieredSteps(failing = ""): void {
     filters: { excluded: ["sample"], only: ["repeats"] },
     args: [
       "-e",
-      `console.log("ran ${step.name}", process.env.KUBARIUM_TEST_TIER, ...process.argv.slice(1)); ${exit(step.name)}`,
+      `console.log("ran ${step.name}", process.env.KUBARIUM_TEST_TIER + process.env.KUBARIUM_SHARD, ...process.argv.slice(1)); ${exit(step.name)}`,
     ],
   }));
   const files = {
@@ -223,13 +281,43 @@ it.each([
   [[], "lessons quick, lint quick, unit quick"],
   [["--full"], "browser check, e2e all, lessons all, lint all, unit all"],
   [["unit"], "unit all"],
-  [["--ci", "unit"], "unit all sample"],
   [["--soak"], "browser check, e2e soak repeats, lessons all, unit soak repeats"],
   [["--soak", "unit"], "unit soak repeats"],
 ])("selects the steps and tier for %j", (args, expected) => {
   writeTieredSteps();
   const { status, stdout } = run(...args);
   expect([status, executed(stdout)]).toEqual([0, expected]);
+});
+
+it.each([
+  [["--ci", "unit"], "unit all7"],
+  [["--soak", "unit"], "unit soak7 repeats"],
+  [[], "lessons quick, lint quick, unit quick"],
+])("limits %j to the named shard", (args, expected) => {
+  writeTieredSteps();
+  vi.stubEnv("KUBARIUM_SHARD", "7");
+  expect(executed(run(...args).stdout)).toBe(expected);
+});
+
+it.each(["0", `${SHARDS + 1}`, "2.5", "all", ""])("refuses the shard %j outside a checkout", (shard) => {
+  writeTieredSteps();
+  vi.stubEnv("KUBARIUM_SHARD", shard);
+  expect(run("--ci")).toMatchObject({ status: 2, stderr: expect.stringContaining(`from 1 to ${SHARDS}`) });
+});
+
+it("chooses the shard by the tree's hash, and prints it", () => {
+  writeTieredSteps();
+  const git = (...args: string[]): string =>
+    execFileSync("git", ["-c", "user.name=a", "-c", "user.email=a@example.com", ...args], {
+      cwd: folder,
+      encoding: "utf8",
+    });
+  git("init", "--quiet");
+  git("commit", "--quiet", "--allow-empty", "--no-gpg-sign", "--message", "Empty");
+  const shard = Number(BigInt(`0x${git("rev-parse", "HEAD^{tree}").trim()}`) % BigInt(SHARDS)) + 1;
+  const { stdout } = run("--ci", "unit");
+  expect(executed(stdout)).toBe(`unit all${shard}`);
+  expect(stdout).toContain(`Soak shard ${shard} of ${SHARDS}.`);
 });
 
 it("includes the soak cases in the remaining tests", () => {
@@ -251,10 +339,10 @@ it.each([
 ])("runs setup and both tiers in CI, and totals them (failing: %j)", (failing, failures) => {
   writeTieredSteps(failing);
   cpSync("package.json", path.join(folder, "package.json"));
+  vi.stubEnv("KUBARIUM_SHARD", "7");
   const { status, stdout } = spawnSync("bash", [".ci/run"], { cwd: folder, encoding: "utf8" });
   expect(executed(stdout)).toBe(
-    "browser --install, browser check, e2e slow sample, lessons quick, lessons slow sample, lint quick, " +
-      "unit quick, unit slow sample",
+    "browser --install, browser check, e2e slow7, lessons quick, lessons slow7, lint quick, unit quick, unit slow7",
   );
   expect(stdout.split("\n").at(-2)).toBe(`${6 - failures} passed, ${failures} failed, 0 skipped`);
   expect(status).toBe(failures);

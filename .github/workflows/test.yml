@@ -13,7 +13,7 @@ jobs:
     runs-on: ubuntu-latest
     # The setup script installs Debian's browser packages.
     container: { image: "node:26-bookworm", options: --init --ipc=host }
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
@@ -24,6 +24,8 @@ jobs:
           - { name: browsers, steps: build recordings lessons e2e, setup: true }
     steps:
       - uses: actions/checkout@v6
+      # The tree's hash chooses the soak shard, and the container's user does not own the checkout.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: npm ci
       - run: npm run setup
         if: matrix.setup
