@@ -1,7 +1,7 @@
 /** Every action in every state. Afterwards, the state's own way forward must still work. */
 // Covers: app/ui/learn/search, app/ui/pages/student-page, app/ui/panels/terminal, app/ui/teach/deck
 import { expect } from "@playwright/test";
-import { SOAK, soakUnless } from "../fixtures/soak";
+import { soakUnless } from "../fixtures/soak";
 import { ACTIONS, type Action, type ActionName } from "./actions";
 import { watchForFaults } from "./controls";
 import { STATES, type State, type StateName } from "./states";
@@ -97,13 +97,13 @@ for (const stateName of STATE_NAMES)
       },
     );
 
-test("a figure offers no control that does not apply", SOAK, async ({ visit }) => {
+test("a figure offers no control that does not apply", async ({ visit }) => {
   const visited = await visit({});
   await STATES["in a figure"].enter(visited);
   await expect(visited.page.locator("[data-dock], [data-menu], [data-control]")).toHaveCount(0);
 });
 
-test("a student is offered no control that does not apply", SOAK, async ({ visit }) => {
+test("a student is offered no control that does not apply", async ({ visit }) => {
   const visited = await visit({ needsOwnTab: true });
   const { page } = visited;
   await STATES["a student after Try it yourself"].enter(visited);

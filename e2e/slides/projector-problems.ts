@@ -1,4 +1,4 @@
-/** Finds a broken name, a visible control, or a needlessly hidden pod in the projector's picture. */
+/** Finds an error message, a broken name, a visible control, or a needlessly hidden pod on the projector. */
 import type { Problem } from "./step-problems";
 
 export interface ClusterFacts {
@@ -104,5 +104,9 @@ export function judgeProjector({ names, running }: ClusterFacts): readonly Probl
       report("control", `"${one.ariaLabel ?? one.textContent}" is visible while the pointer rests`);
     if (one.childElementCount === 0 && /^(?:\+|and |und )\d/.test(one.textContent)) checkHiddenPods(one);
   }
+  for (const one of document.querySelectorAll("[data-toast], [data-slide-problem] li"))
+    report("error", one.textContent);
+  if (!document.querySelector("[data-slide-caption]:not(:empty), [data-slide-body]"))
+    report("error", "the step has no text");
   return [...problems.values()];
 }

@@ -10,7 +10,8 @@ export type Rule =
   | "arrow"
   | "control"
   | "name"
-  | "pods";
+  | "pods"
+  | "error";
 
 export interface Problem {
   readonly rule: Rule;

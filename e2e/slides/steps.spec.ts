@@ -6,7 +6,7 @@ import path from "node:path";
 import { LECTURE_NAMES, LECTURES } from "../../.ci/lectures.mjs";
 import { startClassServer } from "../fixtures/class-server";
 import { skipPainting } from "../fixtures/painting";
-import { SOAK, soakUnless } from "../fixtures/soak";
+import { soakUnless } from "../fixtures/soak";
 import { withDoubledReplicas } from "./doubled-replicas";
 import { checkSlide, type Finding } from "./screens";
 import { loadPage, presentDeck } from "../fixtures/page";
@@ -16,19 +16,18 @@ interface Run {
   /** A lecture's id, or the path of a deck file. */
   readonly deck: string;
   readonly language: string;
-  /** By default, all. */
+  /** By default, all of the part. */
   readonly slides?: readonly number[];
+  /** From 1 to `PARTS`. By default, the whole deck. */
+  readonly part?: number;
   /** The folder for a picture of each step on each screen. */
   readonly pictures?: string;
 }
 
-/** One slide of each picture. CI takes the first run. */
-const SAMPLE: readonly Run[] = [
-  { deck: "architecture", language: "de", slides: [2, 8, 15, 19] },
-  { deck: "workloads", language: "de", slides: [12, 13, 19] },
-  { deck: "networking", language: "de", slides: [17] },
-  { deck: "storage", language: "de", slides: [9] },
-];
+/** A case checks one of this many parts of a lecture, so that it stays short. */
+const PARTS = 3;
+/** CI checks the device only on these slides, which have four different pictures. */
+const DEVICE_SAMPLE: Run = { deck: "architecture", language: "de", slides: [2, 8, 15, 19] };
 /** The lectures open only some of the components, and of the forms of the Application view and the masters. */
 const DECKS = ["inside-views", "application", "masters", "isolation", "chart", "release"].map(
   (name) => `e2e/slides/${name}.md`,
@@ -52,13 +51,14 @@ function summarize(findings: readonly Finding[]): string[] {
   return [...places].map(([problem, where]) => `${problem} (${where.join(" ")})`);
 }
 
-async function allSlides(projector: Page): Promise<readonly number[]> {
+async function slidesOf(projector: Page, part?: number): Promise<readonly number[]> {
   const count = Number((await projector.locator("[data-slide-number]").textContent())?.match(/\d+$/));
-  return Array.from({ length: count }, (_, at) => at + 1);
+  const slides = Array.from({ length: count }, (_, at) => at + 1);
+  return slides.filter((slide) => part === undefined || Math.ceil((slide * PARTS) / count) === part);
 }
 
 async function check(browser: Browser, projector: Page, run: Run): Promise<void> {
-  const { language, slides, pictures } = run;
+  const { deck, language, slides, part, pictures } = run;
   const server = await startClassServer();
   const device = await browser.newPage({ hasTouch: true });
   try {
@@ -70,13 +70,15 @@ async function check(browser: Browser, projector: Page, run: Run): Promise<void>
     await expect(device.locator("html")).toHaveAttribute("lang", language);
     const onJudged = (page: Page, name: string): unknown =>
       pictures && page.screenshot({ path: path.join(pictures, `${name}.jpg`), quality: 80 });
-    for (const slide of slides ?? (await allSlides(projector))) {
+    for (const slide of slides ?? (await slidesOf(projector, part))) {
       const findings = await checkSlide({ projector, device, onJudged }, slide);
       if (pictures)
         for (const line of summarize(findings)) process.stdout.write(`${path.basename(pictures)}: ${line}\n`);
       expect
         .soft(pictures ? findings.length : summarize(findings), `slide ${slide}`)
         .toEqual(pictures ? 0 : []);
+      // A device draws a built-in lecture from its recordings.
+      if (LECTURE_NAMES.includes(deck)) expect.soft(device.workers(), `workers on ${slide}`).toEqual([]);
     }
   } finally {
     await device.close();
@@ -85,34 +87,46 @@ async function check(browser: Browser, projector: Page, run: Run): Promise<void>
 }
 
 const chosen: readonly Run[] | undefined = JSON.parse(process.env["KUBARIUM_SLIDES"] ?? "null") ?? undefined;
-const whole = [...LECTURE_NAMES, ...DECKS].flatMap((deck) =>
-  ["en", "de"].map((language): Run => ({ deck, language })),
-);
-for (const run of chosen ?? [...SAMPLE, ...whole])
+const parts = Array.from({ length: PARTS }, (_, at) => at + 1);
+const everyDeck = ["en", "de"].flatMap((language): Run[] => [
+  ...LECTURE_NAMES.flatMap((deck) => parts.map((part) => ({ deck, language, part }))),
+  ...DECKS.map((deck) => ({ deck, language })),
+]);
+for (const run of chosen ?? [DEVICE_SAMPLE, ...everyDeck])
   test(
-    `${run.deck}, slides ${run.slides?.join(", ") ?? "all"} (${run.language})`,
-    soakUnless(run === SAMPLE[0]),
+    `${run.deck}, ${run.part ? `part ${run.part}` : `slides ${run.slides?.join(", ") ?? "all"}`} (${run.language})`,
+    soakUnless(run === DEVICE_SAMPLE),
     async ({ browser, page }) => {
-      test.setTimeout(120_000 * (run.slides?.length ?? 20) + 120_000);
+      test.setTimeout(chosen ? 120_000 * (run.slides?.length ?? 20) + 120_000 : 600_000);
       await check(browser, page, run);
     },
   );
 
 /** A slide's words and sizes are meant for its own counts, so the other rules do not apply. */
-const RULES_FOR_ANY_COUNT: ReadonlySet<Finding["rule"]> = new Set(["name", "pods", "clipped"]);
+const RULES_FOR_ANY_COUNT: ReadonlySet<Finding["rule"]> = new Set(["name", "pods", "clipped", "error"]);
 
-for (const { name: lecture, file } of chosen ? [] : LECTURES)
-  test(`${lecture}, with its replicas doubled`, SOAK, async ({ page }) => {
-    test.setTimeout(1_200_000);
-    await page.addInitScript(skipPainting);
-    const deck = readFileSync(file, "utf8");
-    await presentDeck(page, withDoubledReplicas(deck));
-    for (const slide of await allSlides(page)) {
-      const findings = await checkSlide({ projector: page }, slide);
-      expect.soft(summarize(findings.filter(({ rule }) => RULES_FOR_ANY_COUNT.has(rule)))).toEqual([]);
-      // A slide whose move fails, or whose wait times out, does not show the doubled pods as intended.
-      expect
-        .soft(await page.locator("[data-slide-problem] li").allTextContents(), `slide ${slide}`)
-        .toEqual([]);
-    }
-  });
+for (const { name, file } of chosen ? [] : LECTURES)
+  for (const part of parts)
+    for (const isDoubled of [false, true])
+      test(
+        `${name}, part ${part}, on the projector${isDoubled ? ", with its replicas doubled" : ""}`,
+        soakUnless(!isDoubled),
+        async ({ page }) => {
+          const errors: Error[] = [];
+          page.on("pageerror", (error) => errors.push(error));
+          await page.addInitScript(skipPainting);
+          if (isDoubled) await presentDeck(page, withDoubledReplicas(readFileSync(file, "utf8")));
+          else await loadPage(page, `/?lecture=${name}`);
+          for (const slide of await slidesOf(page, part)) {
+            const findings = await checkSlide({ projector: page }, slide);
+            const counted = findings.filter(({ rule }) => !isDoubled || RULES_FOR_ANY_COUNT.has(rule));
+            expect.soft(summarize(counted), `slide ${slide}`).toEqual([]);
+          }
+          expect(errors).toEqual([]);
+          if (part === PARTS)
+            await expect(page.locator("[data-slide-body] a").first()).toHaveAttribute(
+              "href",
+              /\?(?:lesson|incident)=/,
+            );
+        },
+      );
