@@ -63,8 +63,8 @@ it.each(KNOBS)("%s changes the finding", (knob) => {
   expect(lowest?.finding).not.toEqual(highest?.finding);
 });
 
-it("documents every knob in the README", () => {
-  const [, table = ""] = readFileSync("src/engine/scenarios/README.md", "utf8").split(
+it("documents every knob in the manual", () => {
+  const [, table = ""] = readFileSync("docs/writing-lessons.md", "utf8").split(
     "## Settings that can be varied",
   );
   const [rows = ""] = table.split("## ");

@@ -1,4 +1,4 @@
-/** Reads and writes a deck as JSON, which README.md describes. */
+/** Reads and writes a deck as JSON, which docs/file-formats.md describes. */
 import {
   DECK_LIMITS,
   REVEALS,
