@@ -4,22 +4,17 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, test } from "@playwright/test";
+import { expect, test, type Page } from "@playwright/test";
 import { startFirefox } from "./fixtures/engines/firefox";
 import { requireProgram } from "./fixtures/engines/programs";
 import { followCode, runsInNode } from "./fixtures/follow";
-import { SOAK } from "./fixtures/soak";
+import { soakUnless } from "./fixtures/soak";
 import { syncOptions } from "./fixtures/time-limit";
 
 /** A same-origin text file, so that no other cluster runs during the test. */
 const EMPTY = "/notices.txt";
-/** The timeout in milliseconds. A test usually takes 30 s, but far longer on a slow or busy machine. */
-const SLOWEST = 450_000;
 const LESSONS = readdirSync("src/app/lessons").filter((name) => /^\d+-.*\.md$/.test(name));
-const IN_CHROMIUM = LESSONS.filter((_, at) => at % 3 === 1);
-const IN_FIREFOX = LESSONS.filter((_, at) => at % 6 === 0);
-/** The number of lessons that each engine replays outside the soak tier. */
-const SAMPLE = 3;
+const RUNS_PER_CASE = 3;
 /** One run has a deliberately wrong hash, to prove that divergence is detected. */
 const FALSE_ALONE = [expect.stringMatching(/^false/)];
 
@@ -41,31 +36,34 @@ test("produces the same run in JavaScriptCore as in Node", () => {
   }
 });
 
-test.describe("replays lessons and random runs with the same hashes as Node", () => {
-  // The engines are tested serially, so that the reference runs in Node are computed only once.
-  test.describe.configure({ mode: "default", timeout: SLOWEST });
+async function evaluateInChromium(code: string, address: string, page: Page): Promise<unknown> {
+  await page.goto(address);
+  return page.evaluate(code);
+}
 
-  for (const [name, details, lessons] of [
-    ["in Chromium", {}, IN_CHROMIUM.slice(0, SAMPLE)],
-    ["in Chromium, with more lessons", SOAK, IN_CHROMIUM.slice(SAMPLE)],
-  ] as const)
-    test(name, details, async ({ page }) => {
-      await page.goto(EMPTY);
-      expect(await page.evaluate(followCode(runsInNode(lessons)))).toEqual(FALSE_ALONE);
-    });
+async function evaluateInFirefox(code: string, address: string): Promise<unknown> {
+  const firefox = await startFirefox();
+  try {
+    await firefox.open(address);
+    return await firefox.evaluate(code);
+  } finally {
+    await firefox.close();
+  }
+}
 
-  for (const [name, details, lessons] of [
-    ["in Firefox", {}, IN_FIREFOX.slice(0, SAMPLE)],
-    ["in Firefox, with more lessons", SOAK, IN_FIREFOX.slice(SAMPLE)],
-  ] as const)
-    test(name, details, async ({ baseURL }) => {
-      const code = followCode(runsInNode(lessons));
-      const firefox = await startFirefox();
-      try {
-        await firefox.open(new URL(EMPTY, baseURL).href);
-        expect(await firefox.evaluate(code)).toEqual(FALSE_ALONE);
-      } finally {
-        await firefox.close();
-      }
-    });
-});
+for (const [engine, evaluate, [lesson = "", ...lessons]] of [
+  ["Chromium", evaluateInChromium, LESSONS.filter((_, at) => at % 3 === 1)],
+  ["Firefox", evaluateInFirefox, LESSONS.filter((_, at) => at % 6 === 0)],
+] as const) {
+  const samples = [[lesson, "random-1"], ["controller"]];
+  const others = Map.groupBy([...lessons, "random-2", "random-3"], (_, at) => Math.floor(at / RUNS_PER_CASE));
+  for (const names of [...samples, ...others.values()])
+    test(
+      `${engine} has Node's hashes in ${names.join(", ")}`,
+      soakUnless(samples.includes(names)),
+      async ({ page, baseURL }) => {
+        const code = followCode(runsInNode(names));
+        expect(await evaluate(code, new URL(EMPTY, baseURL).href, page)).toEqual(FALSE_ALONE);
+      },
+    );
+}

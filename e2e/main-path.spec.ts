@@ -10,10 +10,9 @@ import { startFirefox } from "./fixtures/engines/firefox";
 import { User } from "./fixtures/engines/user";
 import { startWebKit } from "./fixtures/engines/webkit";
 import { installPackage } from "./fixtures/installed";
-import { SOAK, soakUnless } from "./fixtures/soak";
+import { soakUnless } from "./fixtures/soak";
 import { manifestOf, SOURCE } from "./fixtures/controller";
 import { replayInNode } from "./fixtures/replay";
-import { ONE_FILE } from "./fixtures/one-file";
 
 const ENGINES: Record<string, (page: Page) => Driver | Promise<Driver>> = {
   Chromium: playwrightDriver,
@@ -33,51 +32,42 @@ test.afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Runs in the page. Counts the wide white areas between the margins of a light slide, below the workers' kubelets. */
+/** Runs in the page. Counts the workers' runtimes on a light slide: wide areas that only thin white lines cross. */
 async function countCards(base64: string): Promise<number> {
   const image = await createImageBitmap(new Blob([Uint8Array.from(atob(base64), (c) => c.charCodeAt(0))]));
   const context = new OffscreenCanvas(image.width, 1).getContext("2d");
-  context?.drawImage(image, 0, -Math.round(image.height * 0.608));
+  context?.drawImage(image, 0, -Math.round(image.height * 0.695));
   const row = context?.getImageData(0, 0, image.width, 1).data ?? [];
   const pixels = Array.from({ length: image.width }, (_, x) => (row[x * 4] === 255 ? " " : "#"));
-  return (
-    pixels
-      .join("")
-      .trim()
-      .match(/ {200,}/g)?.length ?? 0
-  );
+  return pixels.join("").match(/(?: {0,5}#){500,}/g)?.length ?? 0;
 }
 
 /** @param page its address, without a query */
 type Step = (user: User, driver: Driver, page: string) => Promise<void>;
 
-const STEPS: Record<string, Step> = {
+async function runCommand(user: User, driver: Driver, line: string): Promise<void> {
+  await user.click(".transport button", "Terminal");
+  await user.until(`document.activeElement.matches(".xterm textarea")`);
+  await user.see(".xterm-rows", "~ $");
+  await driver.type(`${line}\n`);
+}
+
+const SESSION_STEPS: Record<string, Step> = {
   async "runs for 15 s"(user, _driver, page) {
     await user.open(`${page}?theme=light`);
     await user.see("section[data-host=worker-3]");
-    await user.until("kubarium.ready.then(() => true)");
+    await user.until(
+      `kubarium.ready.then(() => kubarium.setPace({ mode: "speed", speed: 5 })).then(() => true)`,
+    );
     await user.until(`(window.start ??= kubarium.scene().time) + 15e6 < kubarium.scene().time`);
     await user.see(".health", "Healthy");
+    await user.until(`kubarium.setPace({ mode: "director" }).then(() => true)`);
   },
   async scales(user) {
     await user.click("button", "Scale web up");
     await user.see("[data-caption]", "4 of 4 ready");
   },
-  async exports(user, driver) {
-    await user.click("[data-menu=share]");
-    await user.click("[role=menuitem]", "Export…");
-    await user.see("[data-export] output", "Selected steps");
-    await user.click("[data-export] label", "Pictures");
-    await user.click("[data-export] button", "Export");
-    const pictures = Object.values(unzipSync(await user.download()));
-    expect(pictures.length).toBeGreaterThan(3);
-    const last = Buffer.from(pictures.at(-1) ?? []);
-    writeFileSync(test.info().outputPath("exported.png"), last);
-    // Three workers, none cut off.
-    expect(await driver.evaluate(`(${String(countCards)})("${last.toString("base64")}")`)).toBe(3);
-  },
   async "powers off a worker"(user) {
-    await user.click("[role=dialog] [data-close]");
     await user.click("section[data-host=worker-2] .name", "", "right");
     await user.click("[role=menuitem]", "Power off");
     await user.see("section[data-host=worker-2][data-actual=off]");
@@ -92,10 +82,7 @@ const STEPS: Record<string, Step> = {
     await user.see(`[data-reconciler=replicaset][data-desired="4"]`);
   },
   async "runs a command"(user, driver) {
-    await user.click(".transport button", "Terminal");
-    await user.until(`document.activeElement.matches(".xterm textarea")`);
-    await user.see(".xterm-rows", "~ $");
-    await driver.type("kubectl scale deploy web --replicas 2\n");
+    await runCommand(user, driver, "kubectl scale deploy web --replicas 2");
     await user.see(".xterm-rows", "deployment.apps/web scaled");
     await user.see("[data-caption]", "from 4 to 2");
   },
@@ -106,6 +93,30 @@ const STEPS: Record<string, Step> = {
     await user.click("button", "Resume");
     await user.see("button", "Undo: kubectl scale");
     expect(await driver.evaluate(entries)).toEqual(before);
+  },
+};
+
+const TEACHING_STEPS: Record<string, Step> = {
+  async "scales by a command"(user, driver, page) {
+    await user.open(`${page}?theme=light`);
+    await user.until("kubarium.ready.then(() => kubarium.settled()).then(() => true)");
+    await runCommand(user, driver, "kubectl scale deploy web --replicas 4");
+    await user.see("[data-caption]", "from 3 to 4");
+    await user.until("kubarium.runUntil(kubarium.scene().time + 15e6).then(() => true)");
+    await user.click(".transport button", "Terminal");
+  },
+  async exports(user, driver) {
+    await user.click("[data-menu=share]");
+    await user.click("[role=menuitem]", "Export…");
+    await user.see("[data-export] output", "Selected steps");
+    await user.click("[data-export] label", "Pictures");
+    await user.click("[data-export] button", "Export");
+    const pictures = Object.values(unzipSync(await user.download()));
+    expect(pictures.length).toBeGreaterThan(3);
+    const last = Buffer.from(pictures.at(-1) ?? []);
+    writeFileSync(test.info().outputPath("exported.png"), last);
+    // Three workers, none cut off.
+    expect(await driver.evaluate(`(${String(countCards)})("${last.toString("base64")}")`)).toBe(3);
   },
   async "solves a lesson's step"(user, _driver, page) {
     await user.open(`${page}?lesson=01-want-three-have-three&theme=dark`);
@@ -126,19 +137,6 @@ const STEPS: Record<string, Step> = {
     await user.until(`!!frames[0]?.document.querySelector("[data-figure-state=ready]")`);
     await user.see("iframe");
     await user.until(`!!frames[0].document.querySelector("[data-pod]")`);
-  },
-};
-
-/** The file takes all steps in each engine, and differs from the served page in how it loads. */
-const LOADING_STEPS: Record<string, Step> = {
-  async "runs a command"(user, driver, page) {
-    await user.open(page);
-    await user.until("kubarium.ready.then(() => kubarium.settled()).then(() => true)");
-    await user.click(".transport button", "Terminal");
-    await user.until(`document.activeElement.matches(".xterm textarea")`);
-    await user.see(".xterm-rows", "~ $");
-    await driver.type("kubectl scale deploy web --replicas 2\n");
-    await user.see("[data-caption]", "from 3 to 2");
   },
 };
 
@@ -218,30 +216,23 @@ function copyOfFile(): string {
   return pathToFileURL(file).href;
 }
 
-// All steps take minutes, so CI leaves out those that other specs take on the served page.
-test("the file loads its workers and lazy parts from disk in Chromium", ({ page }) =>
-  walk(playwrightDriver(page), copyOfFile(), { ...LOADING_STEPS, ...FILE_STEPS }));
+/** Each path, and the one place where a landing takes it. */
+const PATHS = [
+  ["keeps a session", SESSION_STEPS, "the page in WebKit"],
+  ["exports pictures, and plays a lesson and figures", TEACHING_STEPS, "the file in Chromium"],
+  ["loads its workers and lazy parts", FILE_STEPS, "the file in Chromium"],
+  ["opens the speaker's window", POPUP_STEPS, "the file in Chromium"],
+] as const;
 
-for (const [engine, start] of Object.entries(ENGINES)) {
-  test(`the page works in ${engine}`, SOAK, async ({ page }) =>
-    walk(await start(page), `${server.url}/`, STEPS),
-  );
+const SOURCES: Record<string, () => string> = { "the page": () => `${server.url}/`, "the file": copyOfFile };
 
-  // All other browser tests load the served page in Chromium.
-  if (engine !== "Chromium")
-    test(
-      `the page loads its workers and lazy parts in ${engine}`,
-      soakUnless(engine === "WebKit"),
-      async ({ page }) => walk(await start(page), `${server.url}/`, LOADING_STEPS),
-    );
-
-  test(`the file works from disk in ${engine}`, SOAK, async ({ page }) =>
-    walk(await start(page), copyOfFile(), { ...STEPS, ...FILE_STEPS }),
-  );
-
-  test(
-    `the file opens the speaker's window in ${engine}`,
-    soakUnless(engine === "Chromium"),
-    async ({ page }) => walk(await start(page), pathToFileURL(ONE_FILE).href, POPUP_STEPS),
-  );
-}
+for (const [path, steps, sample] of PATHS)
+  for (const [source, address] of Object.entries(SOURCES))
+    for (const [engine, start] of Object.entries(ENGINES)) {
+      const place = `${source} in ${engine}`;
+      // Only the file has a loader of its own.
+      if (source === "the page" && (steps === FILE_STEPS || steps === POPUP_STEPS)) continue;
+      test(`${place} ${path}`, soakUnless(place === sample), async ({ page }) =>
+        walk(await start(page), address(), steps),
+      );
+    }

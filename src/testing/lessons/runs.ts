@@ -1,10 +1,9 @@
 /**
- * `node .ci/run-ts.mjs src/testing/lessons/runs.ts` prints the runs that every engine must replay identically, one
- * per line: all solved lessons, some random runs, and one with a user's controller.
- * Arguments select the runs: names of lesson files, and `others` for those that are not lessons.
+ * `node .ci/run-ts.mjs src/testing/lessons/runs.ts NAME…` prints runs that every engine must replay identically, one
+ * per line. A name is a lesson's file, `random-SEED`, or `controller` for a run with a user's controller.
  * Reuses runs that `npm test -- lessons` cached for this build.
  */
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import process from "node:process";
 import { controllerRun } from "../harness/controller-run";
 import { randomRun } from "../harness/random-run";
@@ -14,7 +13,6 @@ import { readCachedRun } from "./run-cache";
 import { Student } from "./student";
 
 const FOLDER = "src/app/lessons";
-const SEEDS = [1, 2, 3];
 
 /** The run of the lesson's last cluster. */
 async function lessonRun(file: string): Promise<RecordedRun> {
@@ -30,14 +28,11 @@ async function lessonRun(file: string): Promise<RecordedRun> {
   return run;
 }
 
-const print = (line: string): unknown => process.stdout.write(`${line}\n`);
-
-const selected = process.argv.slice(2);
-const isSelected = (name: string): boolean => selected.length === 0 || selected.includes(name);
-
-for (const file of readdirSync(FOLDER).filter((name) => /^\d+-.*\.md$/.test(name) && isSelected(name)))
-  print(readCachedRun(file) ?? JSON.stringify(await lessonRun(file)));
-if (isSelected("others")) {
-  for (const seed of SEEDS) print(JSON.stringify(randomRun(seed)));
-  print(JSON.stringify(controllerRun()));
+async function runNamed(name: string): Promise<RecordedRun> {
+  if (name === "controller") return controllerRun();
+  const seed = /^random-(\d+)$/.exec(name)?.[1];
+  return seed === undefined ? lessonRun(name) : randomRun(Number(seed));
 }
+
+for (const name of process.argv.slice(2))
+  process.stdout.write(`${readCachedRun(name) ?? JSON.stringify(await runNamed(name))}\n`);
