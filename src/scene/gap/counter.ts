@@ -38,6 +38,9 @@ export class ReplicaCounter {
   readonly failed = new Set<string>();
   /** Keeps a gap open while pods remain to be replaced, even if the counts agree. */
   progress: Progress = { state: "current" };
+  /** When a lost replica's node failed. The counts show the loss only later. */
+  lostAt = Infinity;
+  #changedAt = 0;
   #open: OpenGap | undefined;
 
   constructor(id: string) {
@@ -46,6 +49,7 @@ export class ReplicaCounter {
 
   /** Measures an open gap from a change of the spec. */
   restart(at: number): void {
+    this.#changedAt = at;
     if (this.#open) this.#open = { ...this.#open, at, unnoticed: 0 };
   }
 
@@ -81,11 +85,14 @@ export class ReplicaCounter {
       this.#open.isUpdate ||= progress.state === "progressing" && progress.operation === "update";
       return undefined;
     }
+    if (!open) return undefined;
+    const took = at - Math.min(open.at, Math.max(this.lostAt, this.#changedAt));
     this.#open = undefined;
-    if (!open || !this.row || progress.state === "terminating") return undefined;
+    this.lostAt = Infinity;
+    if (!this.row || progress.state === "terminating") return undefined;
     const isAgain = open.hasLost && !open.isUpdate && desired === open.before && desired > 0;
     if (progress.state === "held" && progress.isWaiting && !isAgain) return undefined;
-    return { want: desired, isFewer, gap: { took: at - open.at, unnoticed: open.unnoticed, isAgain } };
+    return { want: desired, isFewer, gap: { took, unnoticed: open.unnoticed, isAgain } };
   }
 
   #wait(): Wait | undefined {

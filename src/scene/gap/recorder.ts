@@ -35,6 +35,10 @@ class Recorder implements KernelObserver {
   readonly #gone = new Set<string>();
   /** The counter that each pod belongs to, by pod key. */
   readonly #countedBy = new Map<string, ReplicaCounter>();
+  /** By machine, the runs of requests that could not reach it. */
+  readonly #unreached = new Map<string, RequestRun[]>();
+  /** By machine, the time at which its Node was deleted, or its kubelet stopped. */
+  readonly #lostNodes = new Map<string, number>();
   readonly #dirtyMembers = new Set<Host>();
   readonly #dirtyPods = new Set<string>();
   readonly #dirtyCounters = new Set<ReplicaCounter>();
@@ -49,9 +53,11 @@ class Recorder implements KernelObserver {
     const failures = userFailuresOf(cluster);
     recorded.pods.watch((key, next, prev) => {
       failures.onPod(next, prev);
+      if (prev && isServing(prev) && !(next && isServing(next))) this.#noteLoss(key, prev);
       this.#touch(key);
     });
     recorded.nodes.watch((name, next, prev) => {
+      if (!next || !prev) this.#setLost(name, !next);
       if (
         prev &&
         (next?.spec.taints?.length !== prev.spec.taints?.length || isNodeReady(next) !== isNodeReady(prev))
@@ -65,12 +71,17 @@ class Recorder implements KernelObserver {
       if (outcome.error === "") return;
       extend(this.log.failed, sent, requests);
       failures.onFailure(outcome);
+      if (failures.last?.key !== "machine-unreachable") return;
+      const runs = this.#unreached.get(failures.last.name) ?? [];
+      this.#unreached.set(failures.last.name, runs);
+      extend(runs, sent, requests);
     };
     this.flush();
     kernel.observer = this;
   }
 
-  changed({ name, host, group }: Process): void {
+  changed({ name, host, group, alive }: Process): void {
+    if (name === "kubelet") this.#setLost(host.name, !alive);
     if (name === "etcd") {
       this.#dirtyMembers.add(host);
       this.#isDirty = true;
@@ -132,6 +143,24 @@ class Recorder implements KernelObserver {
     });
   }
 
+  #setLost(node: string, isLost: boolean): void {
+    if (!isLost) this.#lostNodes.delete(node);
+    else if (!this.#lostNodes.has(node)) this.#lostNodes.set(node, this.#cluster.kernel.now);
+  }
+
+  /** Dates the loss of a replica back to that of its node, or to the first request that could not reach it. */
+  #noteLoss(key: string, { spec: { nodeName = "" } }: Pod): void {
+    const { recorded, kernel } = this.#cluster;
+    const counter = this.#countedBy.get(key);
+    if (!counter || isNodeReady(recorded.nodes.get(nodeName))) return;
+    const run = this.#unreached.get(nodeName)?.at(-1);
+    counter.lostAt = Math.min(
+      counter.lostAt,
+      this.#lostNodes.get(nodeName) ?? Infinity,
+      run && kernel.now < run.to + MAX_REQUEST_GAP ? run.from : Infinity,
+    );
+  }
+
   #touch(key: string): void {
     this.#dirtyPods.add(key);
     this.#isDirty = true;
@@ -159,7 +188,7 @@ class Recorder implements KernelObserver {
     const { nodeName = "" } = pod.spec;
     const host = kernel.network.hosts.get(nodeName);
     if (host && actualOf(actualPods(host).get(uid), pod) === "ready") counter.ready.add(key);
-    else if (isPodReady(pod) && !isDeleting(pod)) counter.failed.add(key);
+    else if (isServing(pod)) counter.failed.add(key);
     if (isDeleting(pod)) counter.terminating.add(key);
     const wait = waitOf(pod, recorded.nodes.get(nodeName));
     if (wait) counter.waits.set(key, wait);
@@ -191,6 +220,8 @@ function trim(keys: Set<string>, limit: number, ...maps: readonly Map<string, un
     for (const one of [keys, ...maps]) one.delete(key);
   }
 }
+
+const isServing = (pod: Pod): boolean => isPodReady(pod) && !isDeleting(pod);
 
 interface Replicated {
   readonly spec: { readonly replicas?: number };

@@ -191,3 +191,17 @@ it("says that a join waits for a member of etcd, whose start ends the wait", () 
   );
   expect(textOf(story.do(120, on("master-3")))).toContain("master-4 has joined the control plane");
 });
+
+it.each([
+  ["a deleted Node", 0, (story: Story) => story.type(90, "kubectl delete node worker-1")],
+  ["a stopped kubelet", 0, (story: Story) => story.type(360, "ssh worker-1 systemctl stop kubelet")],
+  ["a cut", 2, (story: Story) => story.do(360, cut("worker-1"))],
+])("counts the recovery from %s from the action, and not from its detection", (_, traffic, act) => {
+  const story = new Story({ traffic });
+  const start = story.world.now;
+  const closing = act(story).findLast((beat) => beat.key === "deployments-done");
+  const lasted = ((closing?.at ?? 0) - start) / SECOND;
+  expect(lasted).toBeGreaterThan(40);
+  // The first request to the pod follows the action by a moment.
+  expect(closing?.values.gaps?.map(({ took }) => took / SECOND)).toEqual([expect.closeTo(lasted, -1)]);
+});
