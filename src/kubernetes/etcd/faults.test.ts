@@ -5,7 +5,7 @@ import type { Task } from "../../machine/kernel/task";
 import { MS, SECOND } from "../../machine/kernel/time";
 import type { EtcdClient } from "./client";
 import { putTask, TestGroup } from "./test-group";
-import { SOAK } from "../../testing/harness/soak";
+import { soakUnless } from "../../testing/harness/soak";
 
 interface Acknowledged {
   readonly key: string;
@@ -193,27 +193,22 @@ function judge({ group, log }: { group: TestGroup; log: Log }): void {
   );
 }
 
-function registerRandomRuns(count: number): void {
-  let acknowledged = 0;
-  const seeds = Array.from({ length: count }, (_, i) => i + 1);
-  it.each(seeds)("seed %i", (seed) => {
-    const run = swarm(seed, seed % 4 === 3 ? 5 : 3);
-    judge(run);
-    expect(run.log.watched.length).toBeGreaterThan(0);
-    acknowledged += run.log.writes.length;
-  });
+const RUNS = 20;
 
-  it("makes progress despite the faults", () => {
-    expect(acknowledged).toBeGreaterThan(60 * seeds.length);
-  });
-}
+for (const first of [1, 21, 41])
+  describe(`responses stay consistent under faults, from seed ${first}`, soakUnless(first === 1), () => {
+    let acknowledged = 0;
+    it.each(Array.from({ length: RUNS }, (_, i) => first + i))("seed %i", (seed) => {
+      const run = swarm(seed, seed % 4 === 3 ? 5 : 3);
+      judge(run);
+      expect(run.log.watched.length).toBeGreaterThan(0);
+      acknowledged += run.log.writes.length;
+    });
 
-describe("client responses stay consistent in 20 runs with random faults", () => {
-  registerRandomRuns(20);
-});
-describe("client responses stay consistent in 60 runs with random faults", SOAK, () => {
-  registerRandomRuns(60);
-});
+    it("makes progress despite the faults", () => {
+      expect(acknowledged).toBeGreaterThan(60 * RUNS);
+    });
+  });
 
 it("detects a disk that acknowledges an fsync before it is durable", () => {
   let caught = 0;

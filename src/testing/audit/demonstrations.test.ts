@@ -6,7 +6,7 @@ import { changeWordings } from "../../app/i18n/loops";
 import { Session } from "../../app/worker/host/session";
 import type { CaptionView, ClockView, LoopsView, SceneDelta } from "../../app/worker/protocol/protocol";
 import { DEFAULT_CLUSTER } from "../../cluster/default-cluster";
-import { SOAK } from "../harness/soak";
+import { soakUnless } from "../harness/soak";
 import { DEMO_SCRIPTS, DEMONSTRATIONS, STEP_COUNTS, type Action } from "./scenarios/demonstrations";
 import { moveText } from "./scenarios/moves";
 
@@ -140,13 +140,13 @@ describe.each(Object.entries(DEMONSTRATIONS))("the demonstration %s", (name, act
     expect(new Player(PAUSING).play(actions, stories)).toEqual(stories);
   });
 
-  const tier = name === "scale" || name === "scheduler" ? {} : SOAK;
+  const tier = soakUnless(name === "scale" || name === "scheduler");
 
   it("has the same steps with short frames and reading time", tier, () => {
     expect(new Player(READING).play(actions, stories)).toEqual(stories);
   });
 
-  it("has the same steps if each is held", SOAK, () => {
+  it("has the same steps if each is held", tier, () => {
     expect(new Player(HOLDING).play(actions, stories)).toEqual(stories);
   });
 

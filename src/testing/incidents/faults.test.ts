@@ -8,7 +8,7 @@ import type { PreparedIncident } from "../../app/incidents/set-up";
 import type { Incident } from "../../app/lessons/format/incident";
 import { SECOND } from "../../app/lessons/judge/run-moves";
 import { namesComponent } from "../../shared/contracts/incidents";
-import { SOAK, soakUnless } from "../harness/soak";
+import { soakUnless } from "../harness/soak";
 import {
   catalog,
   forTier,
@@ -69,7 +69,7 @@ async function open(incident: Incident) {
   return { prepared, label: expect.toBeOneOf(TIERS.map((tier) => forTier(label, tier))) };
 }
 
-/** A failing test spends most of its time waiting for a deadline. The soak cases wait in full. */
+/** A failing test spends most of its time waiting for a deadline. The variants' cases wait in full. */
 function withShortDeadlines(incident: Incident): Incident {
   const test = incident.test.map((step) => {
     if (step.kind !== "expectation" || step.condition.when.kind !== "within") return step;
@@ -100,6 +100,9 @@ const SAMPLE = new Set([
   "first-scheduler",
 ]);
 
+/** For this one, CI also plays a prompt solution and a second variant. */
+const THOROUGH = "target-port";
+
 it("has each symptom in CI's sample", () => {
   const symptoms = Array.from(SAMPLE, (id) => variantOf(id).symptom.split("\n")[0]);
   expect(new Set(symptoms)).toEqual(new Set(Object.keys(SYMPTOMS)));
@@ -108,6 +111,7 @@ it("has each symptom in CI's sample", () => {
 for (const fault of shopFaults)
   describe(`the fault ${fault.id}`, () => {
     const tier = soakUnless(SAMPLE.has(fault.id));
+    const isThorough = fault.id === THOROUGH;
     it("shows its symptom and clue, fails after a restart, and passes after its solution", tier, async () => {
       const incident = variantOf(fault.id);
       const { prepared, label } = await open(incident);
@@ -119,16 +123,17 @@ for (const fault of shopFaults)
       });
     });
 
-    it("passes after a prompt solution", SOAK, async () => {
+    it("passes after a prompt solution", soakUnless(isThorough), async () => {
       const incident = variantOf(fault.id);
       const verdict = await verdictAfter(await prepare(incident), incident, solutionOf(incident));
       expect(verdict).toMatchObject({ details: "" });
     });
 
-    for (const incident of variantsIn(catalog, [fault])) {
+    for (const [index, incident] of variantsIn(catalog, [fault]).entries()) {
       const variant = Object.values(partOf(incident).values).join(", ");
+      const variantTier = soakUnless(isThorough && index === 1);
 
-      it(`with ${variant}, fails untouched, and passes after a late solution`, SOAK, async () => {
+      it(`with ${variant}, fails untouched, and passes after a late solution`, variantTier, async () => {
         const { prepared, label } = await open(incident);
         expect(await verdictAfter(prepared, incident, [])).toMatchObject({ label });
         expect(await verdictAfter(prepared, incident, solutionOf(incident))).toMatchObject({ details: "" });
@@ -136,7 +141,7 @@ for (const fault of shopFaults)
     }
   });
 
-it("a healthy shop passes the shared test, and prints no clue", SOAK, async () => {
+it("a healthy shop passes the shared test, and prints no clue", async () => {
   const healthy = { ...variantOf("target-port"), injection: [] };
   const prepared = await prepare(healthy);
   const incidents = variantsIn(catalog, shopFaults).map(partOf);

@@ -3,7 +3,7 @@
 import { describe, expect, it } from "vitest";
 import { playAttempt } from "../../app/incidents/check-repair";
 import { scoreNamedCause } from "../../app/incidents/score-cause";
-import { SOAK, soakUnless } from "../harness/soak";
+import { soakUnless } from "../harness/soak";
 import { edit, patch, set } from "./repair-lines";
 import {
   catalog,
@@ -280,8 +280,15 @@ const ANSWERS: Readonly<Record<string, Readonly<Record<"right" | "wrong", readon
   },
 };
 
-/** The faults that CI plays. */
-const SAMPLE = new Set(["pod-memory", "read-only-root"]);
+/** The faults, cheats, weakenings and honest repairs that CI plays. */
+const SAMPLE = new Set([
+  "pod-memory",
+  "read-only-root",
+  "a huge limit",
+  "the role view",
+  "has runAsNonRoot",
+  "a pod from kubectl run",
+]);
 
 for (const { id } of catalog.faults.filter((fault) => !shopFaults.includes(fault)))
   describe(`among all harmless changes, the fault ${id}`, () => {
@@ -309,14 +316,14 @@ for (const { id } of catalog.faults.filter((fault) => !shopFaults.includes(fault
   });
 
 for (const [title, [id, label, ...lines]] of Object.entries(CHEATS))
-  it(`rejects ${title} for ${id}`, SOAK, async () => {
+  it(`rejects ${title} for ${id}`, soakUnless(SAMPLE.has(title)), async () => {
     const incident = variantOf(id);
     const verdict = await verdictAfter(await prepare(incident), incident, typed(...lines));
     expect(verdict.label, verdict.details).toContain(label);
   });
 
 for (const [label, line] of Object.entries(WEAKENINGS))
-  it(`rejects a right repair that breaks the rule "${label}"`, SOAK, async () => {
+  it(`rejects a right repair that breaks the rule "${label}"`, soakUnless(SAMPLE.has(label)), async () => {
     const incident = withChanges("root-image");
     const verdict = await verdictAfter(await prepare(incident), incident, [
       ...solutionOf(incident),
@@ -326,7 +333,7 @@ for (const [label, line] of Object.entries(WEAKENINGS))
   });
 
 for (const [title, [id, ...lines]] of Object.entries(HONEST))
-  it(`accepts ${title} for ${id}`, SOAK, async () => {
+  it(`accepts ${title} for ${id}`, soakUnless(SAMPLE.has(title)), async () => {
     const incident = withChanges(id);
     expect((await verdictAfter(await prepare(incident), incident, typed(...lines))).details).toBe("");
   });

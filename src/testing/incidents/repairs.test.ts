@@ -6,7 +6,7 @@ import { playAttempt } from "../../app/incidents/check-repair";
 import { causesOf, scoreCause } from "../../app/incidents/score-cause";
 import { FIRST_VARIED_NUMBER } from "../../shared/contracts/incidents";
 import { shellLine } from "../../shared/text/shell-word";
-import { SOAK, soakUnless } from "../harness/soak";
+import { itSampled, soakUnless } from "../harness/soak";
 import { edit, patch, set } from "./repair-lines";
 import {
   catalog,
@@ -444,7 +444,7 @@ for (const [title, [id, ...lines]] of Object.entries(HONEST))
     expect((await verdictAfter(await prepare(incident), incident, typed(...lines))).details).toBe("");
   });
 
-it("accepts a solution from a shell with another namespace and directory", soakUnless(false), async () => {
+it("accepts a solution from a shell with another namespace and directory", async () => {
   const incident = variantOf("target-port");
   const moves = [
     ...typed("kubectl config set-context --current --namespace=edge; cd /tmp"),
@@ -474,7 +474,7 @@ it("accepts a rollback that keeps all harmless changes", async () => {
 for (const { id } of shopFaults)
   it(
     `among all harmless changes, ${id} has only its own causes, shows its chain and is solved`,
-    SOAK,
+    soakUnless(id === "target-port"),
     async () => {
       const incident = withChanges(id);
       const prepared = await prepare(incident);
@@ -487,13 +487,12 @@ for (const { id } of shopFaults)
     },
   );
 
-it(
-  "manifests saved in one incident repair at most two of 30 others",
-  { ...SOAK, timeout: 1_800_000 },
-  async () => {
+itSampled([2], [30])(
+  "manifests saved in one incident repair at most one in 15 of %i others",
+  async (count) => {
     const [first = 0, ...others] = Array.from({ length: 100 }, (_, index) => FIRST_VARIED_NUMBER + index)
       .filter((number) => isInShop(faultOf(catalog, number)))
-      .slice(0, 31);
+      .slice(0, 1 + count);
     const donor = incidentOf(catalog, first);
     const solved = await prepare(donor);
     expect((await verdictAfter(solved, donor, solutionOf(donor))).details).toBe("");
@@ -516,6 +515,6 @@ it(
       const moves = typed(...lines, "kubectl rollout restart deployment || true");
       if ((await verdictAfter(await prepare(incident), incident, moves)).label === "") repaired.push(number);
     }
-    expect(repaired.length, repaired.join(", ")).toBeLessThanOrEqual(2);
+    expect(repaired.length, repaired.join(", ")).toBeLessThanOrEqual(count / 15);
   },
 );

@@ -93,7 +93,8 @@ function outputInReplay({ session = "" }: RunResult, command: string): string {
 
 /**
  * CI runs the lab's whole solution and each task's first near miss, on the first seed. For the first two tasks and the
- * last, it also runs that near miss's command, and for the last but one a solution in another style.
+ * last, it also runs that near miss's command, and for the last but one a solution in another style. For the first,
+ * it also runs the starter files and the task's own solution.
  */
 export function describeLab(lab: Lab, cases: Readonly<Record<string, TaskCases>>): void {
   const replayed = new Set([0, 1, -1].map((at) => lab.tasks.at(at)?.id));
@@ -104,10 +105,10 @@ export function describeLab(lab: Lab, cases: Readonly<Record<string, TaskCases>>
       expect(Object.keys(right).length).toBeGreaterThanOrEqual(1);
       expect(Object.keys(wrong).length).toBeGreaterThanOrEqual(3);
     });
-    it("fails the starter files", soakUnless(false), async () => {
+    it("fails the starter files", soakUnless(id === lab.tasks[0]?.id), async () => {
       expect(await messageOf(lab, id, lab.starterFiles)).not.toBe("");
     });
-    it("passes the solutions up to this task", soakUnless(false), async () => {
+    it("passes the solutions up to this task", soakUnless(id === lab.tasks[0]?.id), async () => {
       expect(await messageOf(lab, id, solutionOf(lab, id))).toBe("");
     });
     for (const seed of SEEDS) {

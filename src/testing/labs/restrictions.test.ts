@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { solutionOf } from "../../app/lessons/format/lab";
-import { SOAK, soakUnless } from "../harness/soak";
+import { soakUnless } from "../harness/soak";
 import { loadLab, messageOf } from "./lab-suite";
 import { configMap, labWith, object, yaml } from "./submission-fixtures";
 
@@ -69,7 +69,7 @@ for (const [index, [name, [restriction, files, message]]] of Object.entries(CASE
     expect(await messageOf(labWith(`- Nobody else \`${restriction}\``), "task", files)).toMatch(message);
   });
 
-it("tries the hosts and paths of an IngressRoute", SOAK, async () => {
+it("tries the hosts and paths of an IngressRoute", async () => {
   const lab = await loadLab("networking");
   const match = "Host(`admin.example`) && PathPrefix(`/staff`)";
   const spec = { routes: [{ kind: "Rule", match, services: [{ name: "web", port: 80 }] }] };

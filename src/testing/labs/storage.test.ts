@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import { literalArgument } from "../../cluster/diagnosis/container-exit";
 import { fieldIn } from "../../cluster/diagnosis/fields";
-import { soakUnless } from "../harness/soak";
 import { describeLab, lacks, loadLab, messageOf } from "./lab-suite";
 import { file, object, type Fields } from "./manifests";
 
@@ -631,7 +630,7 @@ it.each([
   ],
   ["invalid base64", db(redis(GUARDED), object("Secret", "db", { data: { password: PASSWORD } }))],
   ["the log of a crash", db(redis({ ...ENV, args: ["--requirepass=$(PW)"] }), secret(PASSWORD))],
-])("keeps the password out of a message about %s", soakUnless(false), async (_, manifests) => {
+])("keeps the password out of a message about %s", async (_, manifests) => {
   const message = await messageOf(lab, "password", manifests);
   expect(message).not.toBe("");
   expect(message).not.toContain(PASSWORD);

@@ -100,7 +100,7 @@ describe("files", () => {
     "a folder with the name of a file": [{ templates: "x", ...chart(TEMPLATE) }, "cannot save templates"],
   });
 
-  it("notes the files outside the chart, and does not apply them", soakUnless(false), async () => {
+  it("notes the files outside the chart, and does not apply them", async () => {
     const files = filesOf({ ...chart(TEMPLATE, "x/"), "other.yaml": yaml(configMap("other")) });
     const lab = chartLab(`${HAS_VALUE}\n- It is alone \`kubectl get configmaps does not print other\``);
     const results = await testSubmission(lab, files, { execute: runTest });

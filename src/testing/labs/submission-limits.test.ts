@@ -104,7 +104,7 @@ for (const [index, [name, [manifests, message]]] of Object.entries(CASES).entrie
     expect(await messageOf(LAB, "task", manifests)).toMatch(message);
   });
 
-it("charges for observing many pods that never become ready", soakUnless(false), async () => {
+it("charges for observing many pods that never become ready", async () => {
   const unready = { ...IDLE, readinessProbe: { tcpSocket: { port: 81 } } };
   const lab = labWith("- web runs `for 10 min web.ready is 1`");
   expect(await messageOf(lab, "task", yaml(workload("Deployment", "mine", 95, unready)))).toContain(
@@ -113,7 +113,7 @@ it("charges for observing many pods that never become ready", soakUnless(false),
   expect(await messageOf(lab, "task", yaml(workload("Deployment", "mine", 20, unready)))).toBe("");
 });
 
-it("allows for the work that a large cluster does by itself", soakUnless(false), async () => {
+it("allows for the work that a large cluster does by itself", async () => {
   const lab = labWith("- web runs `for 15 min web.ready is 1`");
   const large = { ...lab, cluster: { ...lab.cluster, masters: 7, workers: 20 } };
   expect(await messageOf(large, "task", yaml(configMap("a")))).toBe("");

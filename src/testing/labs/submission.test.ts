@@ -10,7 +10,7 @@ import { historyOf } from "../../cluster/history/saved-session";
 import { Cluster } from "../../engine/lazy/whole";
 import { SOURCE_FOLDER } from "../../shared/contracts/controller";
 import type { ManifestFile } from "../../shared/contracts/manifests";
-import { SOAK, soakUnless } from "../harness/soak";
+import { soakUnless } from "../harness/soak";
 import { messageOf } from "./lab-suite";
 import {
   ADMIN_RIGHTS,
@@ -384,7 +384,7 @@ describe("programs", () => {
   });
 });
 
-it("lets the setup settle before the files are applied", SOAK, async () => {
+it("lets the setup settle before the files are applied", async () => {
   expect(await messageOf(labWith(`${RUNS}\napply files\n${valueIs("1")}`), "task", MINE)).toBe("");
 });
 

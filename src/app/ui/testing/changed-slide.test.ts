@@ -1,6 +1,5 @@
 /** Changes a slide's moves and replays them, against a real cluster. */
 import { beforeAll, expect, it, vi } from "vitest";
-import { SOAK } from "../../../testing/harness/soak";
 import { typeLine } from "../core/moves/lesson-shell";
 import { step, topTrack } from "../core/playback/tracks";
 import { currentScene, DEFAULT_CONFIG } from "../core/scene/cluster-store";
@@ -68,7 +67,7 @@ it("keeps the change after an interruption, until Reset", async () => {
   expect(slide()).toMatchObject({ changes: undefined, caption: { sentence: "Written opening." } });
 });
 
-it("changes the default Deployment and the cluster, and forgets that on the next slide", SOAK, async () => {
+it("changes the default Deployment and the cluster, and forgets that on the next slide", async () => {
   await presentDeck(2);
   await change(/workers: 1([^]*)web to 3/, "workers: 2$1web to 1");
   expect(slide().changes).toEqual(["workers: 1 → 2", "scale web to 3 → 1"]);
@@ -81,7 +80,7 @@ it("changes the default Deployment and the cluster, and forgets that on the next
   await expect.poll(() => slide(), { timeout: 60_000 }).toMatchObject({ index: 2, changes: undefined });
 });
 
-it("says what no longer happens after a change in the slide that it continues", SOAK, async () => {
+it("says what no longer happens after a change in the slide that it continues", async () => {
   await presentDeck(1);
   expect(await change("spec:", "spec:\n  restartPolicy: Never")).toEqual([]);
   expect(slide()).toMatchObject({ changes: ["+ restartPolicy: Never"], problems: undefined });

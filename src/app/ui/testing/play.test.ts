@@ -5,7 +5,7 @@ import { commandOf } from "../../lessons/format/move";
 import template from "../../lessons/template.md?raw";
 import { cacheRun } from "../../../testing/lessons/run-cache";
 import { RecordedRun } from "../../../testing/harness/recorded-run";
-import { SOAK } from "../../../testing/harness/soak";
+import { soakUnless } from "../../../testing/harness/soak";
 import { isAction } from "../../worker/host/actions";
 import { runMoves, type MoveFailure } from "../core/moves/moves";
 import { giveUp, openLesson, predict, showMe, restoreLearnerBranch, toStep } from "../learn/lessons/player";
@@ -155,14 +155,14 @@ async function play({ entry, withMistakes }: { entry: LessonEntry; withMistakes:
 }
 
 // Undoing mistakes boots a cluster for each step. CI makes them in every 30th lesson, and plays the others without.
-const SAMPLE = allLessons().filter((_, at) => at % 30 === 0);
-const OTHERS = allLessons().filter((_, at) => at % 30 !== 0);
-const casesOf = (entries: readonly LessonEntry[], withMistakes: boolean) =>
-  entries.map((entry) => ({ id: entry.id, entry, withMistakes }));
-
-it.each(casesOf(SAMPLE, true))("$id is solved by Show me after mistakes, and not by waiting", play);
-it.each(casesOf(OTHERS, false))("$id is solved by Show me, and not by waiting", play);
-it.each(casesOf(OTHERS, true))("$id is solved by Show me after mistakes", SOAK, play);
+for (const [at, entry] of allLessons().entries()) {
+  const isSample = at % 30 === 0;
+  if (!isSample)
+    it(`${entry.id} is solved by Show me, and not by waiting`, () => play({ entry, withMistakes: false }));
+  it(`${entry.id} is solved by Show me after mistakes, and not by waiting`, soakUnless(isSample), () =>
+    play({ entry, withMistakes: true }),
+  );
+}
 
 it("solves the lesson template", async () => {
   const own = parseCustomLesson("template.md", template);

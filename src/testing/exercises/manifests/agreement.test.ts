@@ -10,7 +10,7 @@ import type { ManifestReport } from "../../../shared/contracts/manifests";
 import { Context } from "../../../tools/kubectl/context";
 import { ClusterHarness } from "../../harness/cluster-harness";
 import { KubectlStation } from "../../harness/kubectl";
-import { SOAK } from "../../harness/soak";
+import { soakUnless } from "../../harness/soak";
 import { allManifests, isDefinition, type Manifest } from "./corpus";
 import { mutated } from "./mutations";
 
@@ -22,7 +22,7 @@ const KEPT = new Set(["namespaces", "customresourcedefinitions.apiextensions.k8s
 /** The fields that the allocator of a Service's addresses and ports rejects. */
 const ALLOCATED = /^spec\.(?:clusterIPs|ipFamilies\[\d]|ipFamilyPolicy|ports\[\d+]\.nodePort)$/;
 const MUTATIONS = 3;
-const SHARDS = [0, 1, 2];
+const PARTS = 3;
 
 /** The rejections that `scene/manifests/validation/README.md` lists. */
 function needsCluster(status: Status): boolean {
@@ -118,24 +118,18 @@ function disagreementsOn(
 }
 
 describe("the editor's verdict on the manifests of exercises, lessons and lectures", () => {
-  const manifests = allManifests();
+  const sample = { title: "a sample", step: 70, offset: 0 };
+  const parts = Array.from({ length: PARTS }, (_, offset) => ({
+    title: `part ${offset}`,
+    step: PARTS,
+    offset,
+  }));
 
-  it("agrees with a dry run on a sample and its mutations", () => {
-    expect(manifests.length).toBeGreaterThan(1000);
-    expect(
-      disagreementsOn(
-        manifests.filter((_, i) => i % 70 === 0),
-        [],
-      ),
-    ).toEqual([]);
-  });
-
-  it.each(SHARDS)("agrees with a dry run on all of them and their mutations, part %i", SOAK, (shard) => {
-    expect(
-      disagreementsOn(
-        manifests.filter((_, i) => i % SHARDS.length === shard),
-        manifests.filter(isDefinition),
-      ),
-    ).toEqual([]);
-  });
+  for (const part of [sample, ...parts])
+    it(`agrees with a dry run on ${part.title} and its mutations`, soakUnless(part === sample), () => {
+      const manifests = allManifests();
+      expect(manifests.length).toBeGreaterThan(1000);
+      const chosen = manifests.filter((_, i) => i % part.step === part.offset);
+      expect(disagreementsOn(chosen, part === sample ? [] : manifests.filter(isDefinition))).toEqual([]);
+    });
 });

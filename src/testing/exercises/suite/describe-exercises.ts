@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, it } from "vitest";
 import { Cluster } from "../../../cluster/cluster";
 import { SECOND } from "../../../machine/kernel/time";
-import { SOAK } from "../../harness/soak";
+import { soakUnless } from "../../harness/soak";
 import { LinkCheck } from "./broken-links";
 import { readExercises, type Exercise } from "../exercise";
 import { Learner } from "../learner";
@@ -40,14 +40,11 @@ export function describeExercises(folder: string, { soak = [] }: { soak?: readon
     readExercises(readFileSync(`${folder}/${file}`, "utf8"));
   const samplesOf = (file: string): readonly Exercise[] =>
     read(file).filter(({ sample }) => sample !== undefined);
-  const regular = readdirSync(folder).filter((file) => file.endsWith(".txt") && !soak.includes(file));
-  describe.each(regular)("%s", (file) => {
-    registerExercises(read(file));
-  });
+  for (const file of readdirSync(folder).filter((name) => name.endsWith(".txt")))
+    describe.each([file])("%s", soakUnless(!soak.includes(file)), () => {
+      registerExercises(read(file));
+    });
   describe.each(soak.filter((file) => samplesOf(file).length > 0))("sample of %s", (file) => {
     registerExercises(samplesOf(file));
-  });
-  describe.each(soak)("%s", SOAK, (file) => {
-    registerExercises(read(file));
   });
 }

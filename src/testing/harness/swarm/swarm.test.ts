@@ -7,8 +7,6 @@ import { ACTION_TYPES } from "./actions";
 import { SAMPLE_SEEDS, SOAK_SEEDS } from "./seeds";
 import { swarm } from "./swarm";
 
-const ODD_SOAK_SEEDS = SOAK_SEEDS.filter((seed) => seed % 2 !== 0);
-
 interface Outcome {
   readonly hash: string;
   readonly controlPlane: string | undefined;
@@ -36,7 +34,7 @@ function outcomeOf(seed: number): Outcome {
 }
 
 describe("random faults and user actions", () => {
-  itSampled(SAMPLE_SEEDS, ODD_SOAK_SEEDS)("seed %i violates no invariant and recovers", (seed) => {
+  itSampled(SAMPLE_SEEDS, SOAK_SEEDS)("seed %i violates no invariant and recovers", (seed) => {
     expect(outcomeOf(seed).problems).toEqual([]);
   });
 

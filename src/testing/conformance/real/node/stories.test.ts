@@ -13,7 +13,7 @@ import { DIFFERENCES } from "../differences";
 import { NODE_RECORDS_DIR, readNodeRecord } from "./record";
 import { simulatedDifferences } from "./simulate";
 import { NODE_STORY_NAMES } from "./stories";
-import { SOAK } from "../../../harness/soak";
+import { soakUnless } from "../../../harness/soak";
 
 const foundWithFirstSeed: string[] = [];
 const timelines = new Map<string, { detail: PodDetail; versions: Pod[]; events: Event[] }>();
@@ -62,37 +62,40 @@ const statusDifferences = (found: readonly string[]): string[] =>
     /: (?:READY|phase|condition|container|last status)/.test(line),
   );
 
-it("differs from the real node only as listed in the known differences", () => {
-  expect(checkDifferences("node", [...new Set(foundWithFirstSeed)]).unlisted).toEqual([]);
-});
+for (const furtherSeeds of [[], [2, 3]]) {
+  const isSample = furtherSeeds.length === 0;
+  describe(`with the seeds ${[1, ...furtherSeeds].join()}`, soakUnless(isSample), () => {
+    const found: string[] = [];
+    beforeAll(async () => {
+      found.push(...foundWithFirstSeed);
+      for (const seed of furtherSeeds) found.push(...(await simulatedDifferences(NODE_STORY_NAMES, seed)));
+    }, 300_000);
 
-it("differs in a pod's STATUS, phase, readiness or restart count only between versions", () => {
-  expect(statusDifferences(foundWithFirstSeed)).toEqual([]);
-});
+    it("differs from the real node as listed in the known differences", () => {
+      // One seed does not show every known difference.
+      expect(checkDifferences("node", [...new Set(found)])).toMatchObject({
+        unlisted: [],
+        ...(!isSample && { noLongerDiffer: [] }),
+      });
+    });
 
-describe("with three seeds", SOAK, () => {
-  const found: string[] = [];
-  beforeAll(async () => {
-    found.push(...foundWithFirstSeed);
-    for (const seed of [2, 3]) found.push(...(await simulatedDifferences(NODE_STORY_NAMES, seed)));
-  }, 300_000);
+    it("differs in a pod's STATUS, phase, readiness or restart count only between versions", () => {
+      expect(statusDifferences(found)).toEqual([]);
+    });
 
-  it("shows exactly the known differences, and those in a pod's status only between versions", () => {
-    expect(checkDifferences("node", [...new Set(found)])).toEqual({ unlisted: [], noLongerDiffer: [] });
-    expect(statusDifferences(found)).toEqual([]);
-  });
-
-  it.each(["docs/performance-and-limits.md", "src/app/i18n/en/simulated.ts", "src/app/i18n/de/simulated.ts"])(
-    "%s states how many stories agree",
-    (file) => {
+    it.each([
+      "docs/performance-and-limits.md",
+      "src/app/i18n/en/simulated.ts",
+      "src/app/i18n/de/simulated.ts",
+    ])("%s states how many stories agree", (file) => {
       const differing = new Set(withoutVersionChanges(found).map((line) => line.split(" | ")[0]));
       const { length } = NODE_STORY_NAMES;
       expect(readFileSync(file, "utf8")).toMatch(
         new RegExp(`${length - differing.size} (?:of|von) ${length} `),
       );
-    },
-  );
-});
+    });
+  });
+}
 
 it.each(Object.keys(POD_STORIES))("%s: the timeline agrees with the pod's status and Events", (story) => {
   const { detail, versions, events } = timelines.get(story)!;

@@ -4,7 +4,7 @@ import { checkDifferences } from "../check-differences";
 import { differencesOf, RECORDINGS_DIR, readRecord } from "./record";
 import { simulate } from "./simulate";
 import { STORY_NAMES } from "./suites";
-import { SOAK } from "../../../harness/soak";
+import { soakUnless } from "../../../harness/soak";
 
 it("has exactly one recording per story, under 2 MB in total", () => {
   const files = readdirSync(RECORDINGS_DIR);
@@ -23,13 +23,15 @@ async function compareWithRecordings(seeds: readonly number[]): Promise<ReturnTy
   return checkDifferences("stories", [...new Set(found)]);
 }
 
-const SLOW = { timeout: 900_000 };
-
-it("differs from the real control plane only as listed in the known differences", SLOW, async () => {
-  expect((await compareWithRecordings([1])).unlisted).toEqual([]);
-});
-
 // The simulation is deterministic, so a difference that only one seed shows is a finding, too.
-it("shows exactly the known differences with three seeds", { ...SOAK, ...SLOW }, async () => {
-  expect(await compareWithRecordings([1, 2, 3])).toEqual({ unlisted: [], noLongerDiffer: [] });
-});
+for (const seeds of [[1], [1, 2, 3]]) {
+  const isSample = seeds.length === 1;
+  const options = { ...soakUnless(isSample), timeout: 900_000 };
+  it(`differs from the real control plane as listed, with the seeds ${seeds.join()}`, options, async () => {
+    // One seed does not show every known difference.
+    expect(await compareWithRecordings(seeds)).toMatchObject({
+      unlisted: [],
+      ...(!isSample && { noLongerDiffer: [] }),
+    });
+  });
+}

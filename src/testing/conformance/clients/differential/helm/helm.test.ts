@@ -2,11 +2,15 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { soakUnless } from "../../../../harness/soak";
 import { openClientHarness, type ClientHarness } from "../../client-harness";
 import { HAVE_CLIENTS, type ClientResult } from "../../programs";
 import { CHART, CHARTS, LINT_LINES, type Files } from "./charts";
 import { callsByType, callsOnText, EXPRESSIONS, SYNTAX, VALUES, VARYING, wrongCounts } from "./calls";
 import { PageShell } from "../page-shell";
+
+/** A prime, so that each part has calls with every type. */
+const PARTS = 29;
 
 describe.skipIf(!HAVE_CLIENTS)("Helm", () => {
   let world: ClientHarness;
@@ -77,13 +81,10 @@ describe.skipIf(!HAVE_CLIENTS)("Helm", () => {
     expect(await differencesIn(wrongCounts())).toEqual([]);
   });
 
-  it(
-    "gives each parameter of each function a value of each type",
-    { tags: ["soak"], timeout: 300_000 },
-    async () => {
-      expect(await differencesIn(callsByType())).toEqual([]);
-    },
-  );
+  for (let part = 0; part < PARTS; part++)
+    it(`gives each parameter a value of each type, part ${part}`, soakUnless(part === 0), async () => {
+      expect(await differencesIn(callsByType().filter((_, at) => at % PARTS === part))).toEqual([]);
+    });
 
   it.each([...Object.keys(CHARTS).flatMap((name) => [`lint ${name}`, `template ${name}`]), ...LINT_LINES])(
     "matches real Helm: %s",
