@@ -94,7 +94,7 @@ const NO_BRANCHES: BranchesView = { current: 0, branches: [], done: 0, last: nul
 export const DEFAULT_CONFIG: ClusterConfig = PAGE_CLUSTER;
 /** The default of lessons and figures, whose web has no preStop hook. */
 export const AUTHORED_CONFIG: ClusterConfig = DEFAULT_CLUSTER;
-/** As in the first lecture's front matter. The page boots it while that text is still loading. */
+/** As in the default lecture's front matter. The page boots it while that text is still loading. */
 export const LECTURE_CONFIG: ClusterConfig = { ...DEFAULT_CLUSTER, masters: 1, workers: 2, traffic: 0 };
 
 const mainStore = createStore<ClusterState>()(() => ({
