@@ -260,7 +260,8 @@ function writeTieredSteps(failing = ""): void {
     filters: { excluded: ["sample"], only: ["repeats"] },
     args: [
       "-e",
-      `console.log("ran ${step.name}", process.env.KUBARIUM_TEST_TIER + process.env.KUBARIUM_SHARD, ...process.argv.slice(1)); ${exit(step.name)}`,
+      `const { KUBARIUM_TEST_TIER: tier, KUBARIUM_SHARD: shard } = process.env;
+      console.log("ran ${step.name}", tier + shard, ...process.argv.slice(1)); ${exit(step.name)}`,
     ],
   }));
   const files = {

@@ -126,7 +126,7 @@ for (const { name, file } of chosen ? [] : LECTURES)
           if (part === PARTS)
             await expect(page.locator("[data-slide-body] a").first()).toHaveAttribute(
               "href",
-              /\?(?:lesson|incident)=/,
+              /\?(?:lesson|lab|incident)=/,
             );
         },
       );
