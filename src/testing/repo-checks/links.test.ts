@@ -1,4 +1,4 @@
-/** Checks that the documentation's relative links, anchors and source paths exist. */
+/** Checks that the documentation's relative links, anchors and source paths exist, and that the manual stands alone. */
 import { existsSync, readdirSync } from "node:fs";
 import { posix } from "node:path";
 import { marked, type Token } from "marked";
@@ -78,6 +78,17 @@ it("has no dead link, anchor or source path in the documentation", () => {
   expect(
     DOCUMENTS.flatMap((file) => deadReferences(file, textOf(file)).map((dead) => `${file}: ${dead}`)),
   ).toEqual([]);
+});
+
+const FOR_CONTRIBUTORS = new Set(["docs/architecture.md", "docs/contributing.md", "docs/extending.md"]);
+
+it("links from no page for users into the source", () => {
+  const pages = DOCUMENTS.filter((file) => /^(?:docs\/|README)/.test(file) && !FOR_CONTRIBUTORS.has(file));
+  const links = pages.flatMap((file) =>
+    tokensOf(textOf(file)).flatMap((token) => (token.type === "link" ? [`${file}: ${token.href}`] : [])),
+  );
+  expect(links).toContain("README.md: docs/teaching.md");
+  expect(links.filter((link) => /: (?:\.\.\/)?(?:src|e2e)\b/.test(link))).toEqual([]);
 });
 
 describe("the check itself", () => {
