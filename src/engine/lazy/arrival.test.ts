@@ -7,6 +7,7 @@ import { Lazy } from "../../shared/lazy";
 import type { Pod } from "../../kubernetes/api/types";
 import type { Cluster } from "../../cluster/cluster";
 import { DEFAULT_CONFIG } from "../../cluster/config";
+import { PAGE_CLUSTER } from "../../cluster/default-cluster";
 import { SECOND } from "../../machine/kernel/time";
 import { requiredParts } from "../../app/worker/host/required-parts";
 import { Session } from "../../app/worker/host/session";
@@ -152,7 +153,7 @@ it("lists every file in parts/", () => {
   expect(ALL_PARTS.map((part) => `./parts/${part}.ts`).sort()).toEqual(files.sort());
 });
 
-it.each([SMALL, DEFAULT_CONFIG])("needs no simulation part for the stage of $masters masters", (config) => {
+it.each([SMALL, PAGE_CLUSTER])("needs no simulation part for the stage of $masters masters", (config) => {
   const { declared } = expectSameRun(config, (worker) => {
     stageActions(worker);
     expect([...worker.declared]).toEqual([]);

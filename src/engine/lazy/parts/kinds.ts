@@ -65,7 +65,7 @@ import { deviceScheduling, volumeScheduling } from "../../../kubernetes/schedule
 import { portForwarding } from "../../../kubernetes/node/runtime/forwarding";
 import { forwardPorts } from "../../../kubernetes/node/runtime/port-forward";
 import { podFeatures } from "../../../kubernetes/node/kubelet/pod-features";
-import { runHook } from "../../../kubernetes/node/kubelet/containers/hooks";
+import { callHook } from "../../../kubernetes/node/kubelet/containers/hook-calls";
 import { fileValue } from "../../../kubernetes/node/kubelet/containers/env-file";
 import { storageProblem } from "../../../kubernetes/node/kubelet/machine/local-storage";
 import { Disks } from "../../../kubernetes/cloud/disks";
@@ -134,5 +134,5 @@ lazyLinks.provide({
   addComponentProblems,
   explainProblems,
 });
-podFeatures.provide({ pullSecrets, runHook, fileValue, storageProblem });
+podFeatures.provide({ pullSecrets, callHook, fileValue, storageProblem });
 lazyDisks.provide(Disks);

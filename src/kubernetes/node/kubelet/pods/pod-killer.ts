@@ -15,7 +15,7 @@ import { isSidecar, specGrace } from "./pod-kind";
 import { podRounds } from "../pod-round";
 import { recordFailure } from "../../runtime/cri/failure-log";
 import { podObserverOf } from "../../runtime/cri/pod-observer";
-import { podFeatures } from "../pod-features";
+import { runHook } from "../containers/hooks";
 
 /** Stops containers gracefully (`pkg/kubelet/kuberuntime/kuberuntime_container.go` killContainer). */
 export class PodKiller {
@@ -90,9 +90,7 @@ export class PodKiller {
       rounds?.note(pod, "hook", "waiting", of);
       const observer = podObserverOf(this.#process);
       observer?.record(container.podUid, container.name, { kind: "pre-stop" });
-      const failed = yield* podFeatures
-        .get()
-        .runHook(this.#process, this.#cri, preStop, target, grace, hurried);
+      const failed = yield* runHook(this.#process, this.#cri, preStop, target, grace, hurried);
       this.#hooks.delete(container.id);
       rounds?.note(pod, "hook", "done", of);
       if (after.length > 0) observer?.record(container.podUid, container.name, { kind: "pre-stop-ended" });

@@ -43,7 +43,7 @@ import type { LastingVolumes } from "../volumes/lasting-volumes";
 import { podRounds, type PodNote, type SyncStep } from "../pod-round";
 import { recordFailure } from "../../runtime/cri/failure-log";
 import { podObserverOf, type ContainerEvent } from "../../runtime/cri/pod-observer";
-import { podFeatures } from "../pod-features";
+import { runHook } from "../containers/hooks";
 import { mountsPodDirectories } from "../volumes/volume-paths";
 
 /** The result of syncing a pod's containers. */
@@ -305,7 +305,7 @@ export class PodRuntime {
     const postStart = container.lifecycle?.postStart;
     if (postStart === undefined) return ok(null);
     const target = { pod, container, containerId: created.value, podIp: podIp === "" ? hostIp : podIp };
-    const failed = yield* podFeatures.get().runHook(process, cri, postStart, target, 10 * MINUTE, cancel);
+    const failed = yield* runHook(process, cri, postStart, target, 10 * MINUTE, cancel);
     if (failed === undefined || cancel.settled) return ok(null);
     recorder.event(ref, "Warning", "FailedPostStartHook", "PostStartHook failed");
     this.#record(pod, container.name, { kind: "stop-cause", cause: "post-start" });
