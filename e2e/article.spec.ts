@@ -4,13 +4,14 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { expect, test, type FrameLocator, type Locator, type Page } from "@playwright/test";
+import { expect, type FrameLocator, type Locator, type Page } from "@playwright/test";
 import { LECTURE_NAMES } from "../.ci/lectures.mjs";
 import { startBridgeServer } from "./fixtures/bridge-server";
 import { chooseFromMenu } from "./fixtures/menu";
 import { ONE_FILE } from "./fixtures/one-file";
 import { startStaticHost } from "./fixtures/static-host";
-import { SOAK } from "./fixtures/soak";
+import { soakUnless } from "./fixtures/soak";
+import { test } from "./fixtures/unpainted";
 
 const SECOND = 1e6;
 
@@ -163,21 +164,32 @@ test.describe("without JavaScript", () => {
   });
 });
 
-for (const article of LECTURE_NAMES.map((name) => (name === "architecture" ? "article" : name)))
-  test(`every button of the figures in ${article}.html has an effect`, SOAK, async ({ page }) => {
-    test.slow();
-    await page.goto(`/${article}.html`);
-    for (const slot of await page.locator(SLOT).all()) {
-      const figure = await scrollTo(slot);
-      // By its last step, a slide has powered off the machine that a button powers on.
-      await slot.locator("iframe").evaluate((frame: HTMLIFrameElement) => {
-        frame.contentWindow?.postMessage({ kubarium: "step", index: 99 }, "*");
-      });
-      await expect(figure.locator("[data-action=next][aria-disabled=false]")).toHaveCount(0);
-      for (const label of await figure.locator("[data-figure-button]").allTextContents())
-        await test.step(label, () => press(figure, label, 30));
-    }
-  });
+const SAMPLE = { article: "article", part: "#without-the-scheduler" };
+const ARTICLES = LECTURE_NAMES.map((name) => ({
+  article: name === "architecture" ? "article" : name,
+  part: "body",
+}));
+
+for (const { article, part } of [SAMPLE, ...ARTICLES])
+  test(
+    `every button of the figures in ${article}.html has an effect: ${part}`,
+    soakUnless(part === SAMPLE.part),
+    async ({ page }) => {
+      await page.goto(`/${article}.html`);
+      const slots = await page.locator(part).locator(SLOT).all();
+      expect(slots).not.toEqual([]);
+      for (const slot of slots) {
+        const figure = await scrollTo(slot);
+        // By its last step, a slide has powered off the machine that a button powers on.
+        await slot.locator("iframe").evaluate((frame: HTMLIFrameElement) => {
+          frame.contentWindow?.postMessage({ kubarium: "step", index: 99 }, "*");
+        });
+        await expect(figure.locator("[data-action=next][aria-disabled=false]")).toHaveCount(0);
+        for (const label of await figure.locator("[data-figure-button]").allTextContents())
+          await test.step(label, () => press(figure, label, 30));
+      }
+    },
+  );
 
 test("on Kubarium's own server, Embed previews a figure and leads to the article", async ({
   page,

@@ -4,7 +4,7 @@
 import { once } from "node:events";
 import { request, type IncomingMessage } from "node:http";
 import { json } from "node:stream/consumers";
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import type { Page } from "@playwright/test";
 import type { HistoryResponse } from "../src/app/worker/protocol/protocol";
@@ -12,7 +12,8 @@ import { startBridgeServer, type BridgeServer } from "./fixtures/bridge-server";
 import { faults } from "./fixtures/faults";
 import { hang } from "./fixtures/hang";
 import { replayInNode } from "./fixtures/replay";
-import { SOAK, soakUnless } from "./fixtures/soak";
+import { soakUnless } from "./fixtures/soak";
+import { test } from "./fixtures/unpainted";
 
 const MAPS = "/api/v1/namespaces/default/configmaps";
 
@@ -161,11 +162,8 @@ test("serves the tab's cluster even while paused, and records a replayable sessi
   await page.evaluate(() => kubarium.undo());
   await until("end");
   expect((await call("GET", `${MAPS}/from-outside`)).status).toBe(200);
-});
 
-test("fails as a real cluster does when its masters are down", SOAK, async ({ page }) => {
-  await openPage(page);
-  await page.evaluate(() => kubarium.pause());
+  // Without its masters, the cluster fails as a real one does.
   for (const host of ["master-1", "master-2", "master-3"]) {
     await page.evaluate((h) => kubarium.run({ type: "power-off", host: h }), host);
   }
@@ -174,20 +172,12 @@ test("fails as a real cluster does when its masters are down", SOAK, async ({ pa
   expect(body.message).toMatch(/10\.0\.0\.10:6443/);
 });
 
-test("ends open watches when the tab is closed", SOAK, async ({ page }) => {
+test("forwards requests to the most recently opened tab, and ends open watches with the last", async ({
+  page,
+  context,
+}) => {
   await openPage(page);
-  const events = follow(`${MAPS}?watch=true`);
-  await events.next();
-  await page.close();
-  const rest: string[] = [];
-  for await (const event of events) rest.push(event);
-  expect(rest.at(-1)).toBe("end");
-  expect((await call("GET", "/api/v1/nodes")).body.message).toContain("no tab is open");
-});
-
-test("forwards requests to the most recently opened tab", SOAK, async ({ context }) => {
-  const first = await context.newPage();
-  await openPage(first);
+  await page.evaluate(() => kubarium.pause());
   expect((await call("POST", MAPS, map("in-the-first"))).status).toBe(201);
   const second = await context.newPage();
   await second.goto(server.url);
@@ -195,6 +185,13 @@ test("forwards requests to the most recently opened tab", SOAK, async ({ context
   await expect.poll(async () => (await call("GET", `${MAPS}/in-the-first`)).status).toBe(404);
   await second.close();
   await expect.poll(async () => (await call("GET", `${MAPS}/in-the-first`)).status).toBe(200);
+
+  await page.evaluate(() => kubarium.resume());
+  const events = follow(`${MAPS}?watch=true`);
+  await events.next();
+  await page.close();
+  expect((await Array.fromAsync(events)).at(-1)).toBe("end");
+  expect((await call("GET", "/api/v1/nodes")).body.message).toContain("no tab is open");
 });
 
 test("shows a lost connection, and reconnects after a server restart", async ({ page }) => {

@@ -4,7 +4,6 @@ import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { loadPage, open, runFor, settled } from "./fixtures/page";
 import { hold } from "./fixtures/requests";
-import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 
 async function press(page: Page, ...keys: readonly string[]): Promise<void> {
@@ -20,22 +19,18 @@ const WAYS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 };
 
 for (const [way, start] of Object.entries(WAYS))
-  test(
-    `a lecture from ${way} gets the keys that came before its code, in order`,
-    soakUnless(way === "the menu"),
-    async ({ page }) => {
-      const release = await hold(page, /\/assets\/open-[\w-]{8}\.js/);
-      await start(page);
-      await press(page, "PageDown", "7", "1", "Backspace", "Enter", "PageDown", "ArrowRight");
-      // The key between these two only ends the first blackout.
-      await press(page, "b", "PageDown", ".");
-      await expect(page.locator("[data-slide]")).toHaveCount(0);
-      release("continue");
-      await settled(page);
-      await expectPosition(page, "7.3");
-      await expect(page.locator(".blackout")).toBeVisible();
-    },
-  );
+  test(`a lecture from ${way} gets the keys that came before its code, in order`, async ({ page }) => {
+    const release = await hold(page, /\/assets\/open-[\w-]{8}\.js/);
+    await start(page);
+    await press(page, "PageDown", "7", "1", "Backspace", "Enter", "PageDown", "ArrowRight");
+    // The key between these two only ends the first blackout.
+    await press(page, "b", "PageDown", ".");
+    await expect(page.locator("[data-slide]")).toHaveCount(0);
+    release("continue");
+    await settled(page);
+    await expectPosition(page, "7.3");
+    await expect(page.locator(".blackout")).toBeVisible();
+  });
 
 test("a slide takes a number, a blackout and the spotlight before its bar and overlays", async ({ page }) => {
   const release = await hold(page, /\/assets\/(?:deck-bar|input-layers)-.*\.js/);

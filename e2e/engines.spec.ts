@@ -51,12 +51,15 @@ async function evaluateInFirefox(code: string, address: string): Promise<unknown
   }
 }
 
-for (const [engine, evaluate, [lesson = "", ...lessons]] of [
-  ["Chromium", evaluateInChromium, LESSONS.filter((_, at) => at % 3 === 1)],
-  ["Firefox", evaluateInFirefox, LESSONS.filter((_, at) => at % 6 === 0)],
+const RANDOM_RUNS = ["random-1", "random-2", "random-3"];
+
+for (const [engine, evaluate, [first = "", ...rest]] of [
+  ["Chromium", evaluateInChromium, [...RANDOM_RUNS, ...LESSONS.filter((_, at) => at % 3 === 1)]],
+  ["Firefox", evaluateInFirefox, [...LESSONS.filter((_, at) => at % 6 === 0), ...RANDOM_RUNS]],
 ] as const) {
-  const samples = [[lesson, "random-1"], ["controller"]];
-  const others = Map.groupBy([...lessons, "random-2", "random-3"], (_, at) => Math.floor(at / RUNS_PER_CASE));
+  // A controller's limits depend on the engine's stack, so its run is no repetition.
+  const samples = [[first], ["controller"]];
+  const others = Map.groupBy(rest, (_, at) => Math.floor(at / RUNS_PER_CASE));
   for (const names of [...samples, ...others.values()])
     test(
       `${engine} has Node's hashes in ${names.join(", ")}`,

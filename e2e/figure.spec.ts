@@ -1,6 +1,7 @@
 /** A figure in a frame: the parent's messages, storage, wrong input and consent. */
 // Covers: app/ui/pages/figure, app/ui/views/loops
-import { expect, test, type FrameLocator, type Page } from "@playwright/test";
+import { expect, type FrameLocator, type Page } from "@playwright/test";
+import { test } from "./fixtures/unpainted";
 
 const SMALL = "figure&masters=1&workers=2";
 

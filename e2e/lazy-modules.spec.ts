@@ -2,8 +2,8 @@
 // Covers: app/ui/learn/lessons, app/ui/panels/inspector, app/ui/panels/terminal, app/ui/views/inside
 import { readdirSync } from "node:fs";
 import path from "node:path";
-import { expect, test, type Locator, type Page } from "@playwright/test";
-import { SOAK } from "./fixtures/soak";
+import { expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures/unpainted";
 
 /** The parts that API requests and shell lines wait for. */
 const PARTS = readdirSync("src/engine/lazy/parts")
@@ -99,41 +99,37 @@ async function expectSameReplay(page: Page): Promise<void> {
   expect(replayed.hash).toBe(hash);
 }
 
-test(
-  "the stage's actions and views work while the simulation parts are held back",
-  SOAK,
-  async ({ page }) => {
-    await page.route(new RegExp(`/assets/(?:${PARTS.join("|")})-`), () => {});
-    await page.goto("/");
-    await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
-    const pods = page.locator('[data-pod^="default/web-"]');
-    await page.getByRole("button", { name: "Scale web up" }).click();
-    await pass(page, 20);
-    await expect(pods).toHaveCount(4);
+test("the stage's actions and views work while the simulation parts are held back", async ({ page }) => {
+  await page.route(new RegExp(`/assets/(?:${PARTS.join("|")})-`), () => {});
+  await page.goto("/");
+  await page.evaluate(() => window.kubarium.ready.then(() => window.kubarium.pause()));
+  const pods = page.locator('[data-pod^="default/web-"]');
+  await page.getByRole("button", { name: "Scale web up" }).click();
+  await pass(page, 20);
+  await expect(pods).toHaveCount(4);
 
-    const deleted = page.locator(`[data-pod="${await pods.first().getAttribute("data-pod")}"]`);
-    await deleted.click({ button: "right" });
-    await page.getByRole("menuitem", { name: "Delete pod" }).click();
-    await pass(page, 40);
-    await expect(deleted).toHaveCount(0);
-    await page.evaluate(() => window.kubarium.undo());
-    await expect(deleted).toHaveCount(1);
+  const deleted = page.locator(`[data-pod="${await pods.first().getAttribute("data-pod")}"]`);
+  await deleted.click({ button: "right" });
+  await page.getByRole("menuitem", { name: "Delete pod" }).click();
+  await pass(page, 40);
+  await expect(deleted).toHaveCount(0);
+  await page.evaluate(() => window.kubarium.undo());
+  await expect(deleted).toHaveCount(1);
 
-    await deleted.click({ button: "right" });
-    await page.getByRole("menuitem", { name: /Inspect/ }).click();
-    for (const [name, content] of Object.entries({
-      YAML: "kind: Pod",
-      Events: "Scheduled",
-      Conditions: "Ready",
-    })) {
-      await page.getByRole("tab", { name }).click();
-      await expect(page.getByRole("tabpanel", { name })).toContainText(content);
-    }
-    await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
-    await pass(page, 60);
-    await expectSameReplay(page);
-  },
-);
+  await deleted.click({ button: "right" });
+  await page.getByRole("menuitem", { name: /Inspect/ }).click();
+  for (const [name, content] of Object.entries({
+    YAML: "kind: Pod",
+    Events: "Scheduled",
+    Conditions: "Ready",
+  })) {
+    await page.getByRole("tab", { name }).click();
+    await expect(page.getByRole("tabpanel", { name })).toContainText(content);
+  }
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
+  await pass(page, 60);
+  await expectSameReplay(page);
+});
 
 test("an inside view opens while the simulation parts are held back", async ({ page }) => {
   await page.route(new RegExp(`/assets/(?:${PARTS.join("|")})-`), () => {});

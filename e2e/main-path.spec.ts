@@ -61,11 +61,11 @@ const SESSION_STEPS: Record<string, Step> = {
     );
     await user.until(`(window.start ??= kubarium.scene().time) + 15e6 < kubarium.scene().time`);
     await user.see(".health", "Healthy");
-    await user.until(`kubarium.setPace({ mode: "director" }).then(() => true)`);
   },
   async scales(user) {
     await user.click("button", "Scale web up");
     await user.see("[data-caption]", "4 of 4 ready");
+    await user.until(`kubarium.setPace({ mode: "director" }).then(() => true)`);
   },
   async "powers off a worker"(user) {
     await user.click("section[data-host=worker-2] .name", "", "right");

@@ -3,7 +3,6 @@
 import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";
-import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 
 const layoutOf = (page: Page): Promise<string> =>
@@ -18,33 +17,29 @@ for (const [choice, arrows, layout, added] of [
   ["Managed", 2, "managed worker-1 worker-2 worker-3", "worker-4"],
   ["One machine", 3, "shared master-1", "worker-1"],
 ] as const)
-  test(
-    `${choice}, chosen with the keyboard, survives save, reload and Undo`,
-    soakUnless(choice === "Managed"),
-    async ({ page }) => {
-      await open(page);
-      await chooseFromMenu(page, "cluster", "New cluster");
-      await expect(page.getByRole("radio", { name: /^Cloud/ })).toBeFocused();
-      for (let i = 0; i < arrows; i++) await page.keyboard.press("ArrowRight");
-      await expect(page.getByRole("radio", { name: choice })).toBeChecked();
-      await page.keyboard.press("Enter");
-      await expect.poll(() => layoutOf(page)).toBe(layout);
-      await page.evaluate(() => window.kubarium.run({ type: "add-worker" }));
-      await runFor(page, 20);
-      const { hash } = await page.evaluate(() => window.kubarium.history());
-      const saved = await page.evaluate(() => window.kubarium.save());
+  test(`${choice}, chosen with the keyboard, survives save, reload and Undo`, async ({ page }) => {
+    await open(page);
+    await chooseFromMenu(page, "cluster", "New cluster");
+    await expect(page.getByRole("radio", { name: /^Cloud/ })).toBeFocused();
+    for (let i = 0; i < arrows; i++) await page.keyboard.press("ArrowRight");
+    await expect(page.getByRole("radio", { name: choice })).toBeChecked();
+    await page.keyboard.press("Enter");
+    await expect.poll(() => layoutOf(page)).toBe(layout);
+    await page.evaluate(() => window.kubarium.run({ type: "add-worker" }));
+    await runFor(page, 20);
+    const { hash } = await page.evaluate(() => window.kubarium.history());
+    const saved = await page.evaluate(() => window.kubarium.save());
 
-      await page.reload();
-      await page.getByRole("button", { name: "Resume", exact: true }).click();
-      await expect(page.locator(`section[data-host=${added}]`)).toBeVisible();
-      await page.evaluate(() => window.kubarium.undo());
-      await expect.poll(() => layoutOf(page)).toBe(layout);
+    await page.reload();
+    await page.getByRole("button", { name: "Resume", exact: true }).click();
+    await expect(page.locator(`section[data-host=${added}]`)).toBeVisible();
+    await page.evaluate(() => window.kubarium.undo());
+    await expect.poll(() => layoutOf(page)).toBe(layout);
 
-      await page.evaluate((text) => window.kubarium.open(text), saved);
-      await expect.poll(() => layoutOf(page)).toBe(`${layout} ${added}`);
-      expect(await page.evaluate(() => window.kubarium.history())).toMatchObject({ hash });
-    },
-  );
+    await page.evaluate((text) => window.kubarium.open(text), saved);
+    await expect.poll(() => layoutOf(page)).toBe(`${layout} ${added}`);
+    expect(await page.evaluate(() => window.kubarium.history())).toMatchObject({ hash });
+  });
 
 test("the form refuses a number of workers that is not whole, or too large", async ({ page }) => {
   await open(page);

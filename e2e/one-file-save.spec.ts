@@ -2,11 +2,12 @@
 // Covers: app/ui/core/persistence, app/ui/pages/dialogs, app/ui/pages/startup
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import type { CarriedContent } from "../src/shared/contracts/one-file";
 import { drop } from "./fixtures/drop";
 import { chooseFromMenu } from "./fixtures/menu";
 import { loadPage, open, runFor } from "./fixtures/page";
+import { test } from "./fixtures/unpainted";
 
 const TITLE = "Own </script><!-- $& lab";
 const LAB = readFileSync("src/cli/check/lab/fixtures/lab.md", "utf8").replace(

@@ -5,12 +5,13 @@ import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { clientPath } from "../.ci/clients.mjs";
 import { firstOutput } from "./fixtures/bridge-server";
 import { installPackage } from "./fixtures/installed";
-import { SOAK, soakUnless } from "./fixtures/soak";
+import { soakUnless } from "./fixtures/soak";
 import { syncOptions } from "./fixtures/time-limit";
+import { test } from "./fixtures/unpainted";
 
 const KUBECTL = clientPath("1.36", "kubectl");
 
@@ -115,17 +116,13 @@ for (const line of [
   "npm start -- --no-build --port 0",
   "npx --offline kubarium class --no-open --port 0 --host 127.0.0.1",
 ])
-  test(
-    `${line}: a shell runs in a container of the page's cluster`,
-    soakUnless(line.startsWith("npm")),
-    ({ page }) =>
-      serving(line, async (served) => {
-        await open(page, served);
-        await runJob(served, page);
-      }),
-  );
+  test(`${line}: a shell runs in a container of the page's cluster`, ({ page }) =>
+    serving(line, async (served) => {
+      await open(page, served);
+      await runJob(served, page);
+    }));
 
 for (const line of ["npm run cluster --", "npx --offline kubarium cluster"])
-  test(`${line}: a shell runs in a container`, SOAK, () =>
+  test(`${line}: a shell runs in a container`, soakUnless(line.startsWith("npx")), () =>
     serving(`${line} --port 0 --speed 1000 --masters 1 --workers 1 --workload none`, runJob),
   );

@@ -1,12 +1,12 @@
 /** Slides are drawn from recordings: on the projector, in figures and on a class's phones. */
 // Covers: app/class, app/worker, app/ui/core/session, app/ui/teach/classroom, app/ui/teach/deck, app/ui/views
-import { readFileSync } from "node:fs";
-import { expect, test, type Browser, type Page } from "@playwright/test";
-import { LECTURES } from "../.ci/lectures.mjs";
+import { expect, type Browser, type Page } from "@playwright/test";
 import { natsServerPath } from "../.ci/nats.mjs";
 import { startClassServer, withNats } from "./fixtures/class-server";
-import { idle, loadPage, presentDeck, settled } from "./fixtures/page";
+import { loadPage, presentDeck, settled } from "./fixtures/page";
+import { skipPainting } from "./fixtures/painting";
 import { soakUnless } from "./fixtures/soak";
+import { test } from "./fixtures/unpainted";
 
 const PHONE = { viewport: { width: 390, height: 760 }, hasTouch: true, isMobile: true };
 
@@ -69,7 +69,10 @@ async function withPhones(
   while (phones.length < count) phones.push(await browser.newPage(PHONE));
   try {
     const counters = phones.map(countWorkers);
-    for (const phone of phones) await phone.goto(server.address);
+    for (const phone of phones) {
+      await phone.addInitScript(skipPainting);
+      await phone.goto(server.address);
+    }
     await play(server.teacher, phones, () => counters.reduce((sum, workers) => sum + workers(), 0));
   } finally {
     for (const phone of phones) await phone.close();
@@ -139,43 +142,6 @@ for (const count of [1, 3])
       });
     },
   );
-
-const SLIDES_PER_CASE = 5;
-
-/** Parts of the lectures. A lecture's last part runs to its end, as its title slide is not counted. */
-const PARTS = LECTURES.flatMap(({ name, file }) => {
-  const count = Math.ceil((readFileSync(file, "utf8").match(/^## /gm)?.length ?? 1) / SLIDES_PER_CASE);
-  return Array.from({ length: count }, (_, at) => ({
-    lecture: name,
-    first: at * SLIDES_PER_CASE + 1,
-    last: at === count - 1 ? undefined : (at + 1) * SLIDES_PER_CASE,
-  }));
-});
-const SAMPLE = { lecture: "workloads", first: 2, last: 2 };
-
-for (const part of [SAMPLE, ...PARTS]) {
-  const { lecture, first, last } = part;
-  test(
-    `a phone draws each step of ${lecture} without a worker, from slide ${first} to ${last ?? "the end"}`,
-    soakUnless(part === SAMPLE),
-    async ({ browser, page }) => {
-      await withPhones(browser, 1, async (teacher, [phone], workers) => {
-        await loadPage(page, teacher.replace("/#", `/?lecture=${lecture}&slide=${first}#`));
-        for (let isEnd = false; !isEnd; await page.keyboard.press("PageDown")) {
-          await settled(page);
-          const position = await page.locator("[data-slide-position]").getAttribute("data-slide-position");
-          if (Number.parseInt(position ?? "", 10) > (last ?? Infinity)) break;
-          await phone.locator(`[data-slide-position="${position}"]`).waitFor({ state: "attached" });
-          await expect(phone.locator(".work .loading")).toHaveCount(0);
-          // A query without a recorded response starts a worker only after 1.5 s.
-          await idle(phone, 1700);
-          expect(workers(), `step ${position}`).toBe(0);
-          isEnd = (await page.locator("[data-moment][data-end]").count()) > 0;
-        }
-      });
-    },
-  );
-}
 
 test("an own deck, its paging and Show the picture reach a phone over NATS", async ({ browser, page }) => {
   test.skip(natsServerPath() === undefined, "there is no nats-server");

@@ -1,10 +1,11 @@
 /** QuickJS loads only when a controller starts, and code from links and files waits for the user's consent. */
 // Covers: app/ui/learn/controller-editor, app/ui/panels/what-if
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";
 import { replayInNode } from "./fixtures/replay";
 import { manifestOf, moduleWith, SOURCE } from "./fixtures/controller";
+import { test } from "./fixtures/unpainted";
 
 const question = (page: Page): Locator => page.getByRole("dialog", { name: "Run this controller's code?" });
 const click = (page: Page, name: string | RegExp): Promise<void> =>

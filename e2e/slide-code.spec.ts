@@ -3,7 +3,6 @@
 import { expect } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { enterLine, openTerminal, terminalRow } from "./combinations/controls";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { presentDeck } from "./fixtures/page";
 
@@ -51,7 +50,9 @@ ${keys(80)}
 ~~~
 `;
 
-test("long code takes the slide, and the terminal takes its place until the next press", async ({ page }) => {
+test("long code takes the slide, yields to the terminal until the next press, and is exported whole", async ({
+  page,
+}) => {
   await presentDeck(page, DECK);
   const code = page.locator("[data-slide-code]");
   await expect(code.getByText("key34:")).toBeInViewport({ ratio: 1 });
@@ -79,10 +80,8 @@ test("long code takes the slide, and the terminal takes its place until the next
   await page.keyboard.press("PageDown");
   await expect(page.locator(".dock")).toBeHidden();
   await expect(code).toContainText("replicas: 3");
-});
 
-test("PowerPoint has all of the code as text", SOAK, async ({ page }) => {
-  await presentDeck(page, DECK);
+  // PowerPoint has all of the code as text.
   const bytes = await page.evaluate(async () => {
     const file = await window.kubarium.export({ source: "deck", format: "pptx" });
     return [...new Uint8Array(await file.arrayBuffer())];

@@ -4,7 +4,7 @@
 import { expect, type Page } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { startClassServer } from "./fixtures/class-server";
-import { SOAK } from "./fixtures/soak";
+import { skipPainting } from "./fixtures/painting";
 import { test } from "./fixtures/tab";
 import { presentDeck } from "./fixtures/page";
 
@@ -75,31 +75,32 @@ async function expectDeck(projector: Page, screens: readonly Page[]): Promise<vo
   }
 }
 
-test("the projector shows text slides, and YAML or a command beside the picture", async ({ page }) => {
-  await presentDeck(page, DECK);
-  await expectDeck(page, [page]);
-  await page.keyboard.press("PageUp");
-  await expect(page.locator("[data-slide-code]")).toContainText("replicas: 4");
-  await page.keyboard.press("+");
-  await expect(page.locator("[data-slide-code]")).toContainText("replicas: 5");
-});
-
-test("the speaker's window and a phone show the same", SOAK, async ({ browser, context, page }) => {
+test("each screen shows text slides, and YAML or a command beside the picture", async ({
+  browser,
+  context,
+  page,
+}) => {
   const server = await startClassServer();
   const phone = await browser.newPage({ viewport: { width: 390, height: 760 } });
   try {
     await presentDeck(page, DECK, server.teacher);
     const speaker = await context.newPage();
     await speaker.goto(new URL("/?console", page.url()).href);
+    await phone.addInitScript(skipPainting);
     await phone.goto(server.address);
     await expectDeck(page, [page, speaker, phone]);
+    await Promise.all([speaker.close(), phone.close()]);
+    await page.keyboard.press("PageUp");
+    await expect(page.locator("[data-slide-code]")).toContainText("replicas: 4");
+    await page.keyboard.press("+");
+    await expect(page.locator("[data-slide-code]")).toContainText("replicas: 5");
   } finally {
     await phone.close();
     await server.stop();
   }
 });
 
-test("PowerPoint has a text slide and the code panel as text", SOAK, async ({ page }) => {
+test("PowerPoint has a text slide and the code panel as text", async ({ page }) => {
   await presentDeck(page, DECK);
   const bytes = await page.evaluate(async () => {
     const file = await window.kubarium.export({ source: "deck", format: "pptx" });
@@ -156,7 +157,7 @@ test("a click on a container crashes it, and the toolbar covers no label", async
   await expect(page.locator(".transport .undo")).toContainText(/crash/i);
 });
 
-test("PowerPoint has a flow diagram as shapes, and a handout the last diagram", SOAK, async ({ page }) => {
+test("PowerPoint has a flow diagram as shapes, and a handout the last diagram", async ({ page }) => {
   await presentDeck(page, CONTAINER_DECK);
   const exported = async (format: "pptx" | "handout"): Promise<Uint8Array> =>
     Uint8Array.from(

@@ -3,6 +3,7 @@
 // Covers: scene/manifests/slide
 import { expect, type Page } from "@playwright/test";
 import { startClassServer } from "./fixtures/class-server";
+import { skipPainting } from "./fixtures/painting";
 import { test } from "./fixtures/tab";
 import { presentDeck } from "./fixtures/page";
 
@@ -42,6 +43,7 @@ test("a following phone gets the files, and can rejoin", async ({ browser, page 
   const phone = await browser.newPage({ viewport: { width: 390, height: 760 } });
   try {
     await presentDeck(page, DECK, server.teacher);
+    await phone.addInitScript(skipPainting);
     await phone.goto(server.address);
     await openFiles(phone);
     await phone.getByRole("button", { name: "Back to the class" }).click();

@@ -1,7 +1,8 @@
 /** A phone that presents a lecture by itself. */
 // Covers: app/ui/teach/deck, app/ui/views/slide
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { loadPage } from "./fixtures/page";
+import { test } from "./fixtures/unpainted";
 
 const SIZES = [
   { width: 844, height: 390 },

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { startClassServer } from "./fixtures/class-server";
-import { SOAK } from "./fixtures/soak";
+import { skipPainting } from "./fixtures/painting";
 import { test } from "./fixtures/tab";
 import { presentDeck } from "./fixtures/page";
 
@@ -14,8 +14,7 @@ async function openEditor(page: Page): Promise<void> {
   await expect(page.locator("[data-replay-editor] .cm-content")).toBeFocused();
 }
 
-test("a changed value plays the slide again, until Reset", async ({ page }) => {
-  await presentDeck(page, DECK);
+async function changeAndReset(page: Page): Promise<void> {
   const [caption, changes] = [page.locator("[data-slide-caption]"), page.locator("[data-slide-changes]")];
   await openEditor(page);
   await page.keyboard.press("PageDown");
@@ -43,15 +42,21 @@ test("a changed value plays the slide again, until Reset", async ({ page }) => {
   await page.getByRole("button", { name: "Reset" }).press("Enter");
   await expect(caption).toHaveText("Written opening.");
   await expect(changes).toHaveCount(0);
-});
+}
 
-test("the speaker's window and a phone follow a changed slide", SOAK, async ({ browser, context, page }) => {
+test("a changed value plays the slide again until Reset, also for the speaker and a phone", async ({
+  browser,
+  context,
+  page,
+}) => {
   const server = await startClassServer();
   const phone = await browser.newPage({ viewport: { width: 390, height: 760 } });
   try {
     await presentDeck(page, DECK, server.teacher);
+    await changeAndReset(page);
     const speaker = await context.newPage();
     await speaker.goto(new URL("/?console", page.url()).href);
+    await phone.addInitScript(skipPainting);
     await phone.goto(server.address);
     await openEditor(page);
     await page.keyboard.type("8");

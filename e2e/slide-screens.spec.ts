@@ -1,10 +1,12 @@
 /** A step of the lecture is the same on the projector, for the speaker, on a phone, in a figure and in the export. */
 // Covers: app/ui/pages/slide-figure, app/ui/pages/speaker-window, app/ui/pages/student-page
 // Covers: app/ui/teach/classroom, app/ui/teach/deck, app/ui/views/slide
-import { expect, test as base, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { closeTerminal, enterLine, openTerminal, terminalRow } from "./combinations/controls";
 import { startClassServer } from "./fixtures/class-server";
-import { SOAK } from "./fixtures/soak";
+import { skipPainting } from "./fixtures/painting";
+import { soakUnless } from "./fixtures/soak";
+import { test as base } from "./fixtures/unpainted";
 
 const SLIDE_COUNT = 20;
 /** A question, and a request's tour on the map. */
@@ -57,6 +59,7 @@ const test = base.extend<{ followers: Readonly<Record<"speaker" | "phone", Page>
       await page.locator("[data-slide-title]").waitFor();
       const speaker = await context.newPage();
       await speaker.goto(new URL("/?console", page.url()).href);
+      await phone.addInitScript(skipPainting);
       await phone.goto(server.address);
       await play({ speaker, phone });
     } finally {
@@ -111,10 +114,16 @@ const OTHERS = Array.from({ length: SLIDE_COUNT }, (_, index) => index + 1).filt
   (slide) => !SAMPLE.includes(slide),
 );
 
-for (const slides of [SAMPLE, OTHERS.slice(0, 6), OTHERS.slice(6, 11), OTHERS.slice(11)])
+for (const slides of [
+  SAMPLE,
+  OTHERS.slice(0, 6),
+  OTHERS.slice(6, 10),
+  OTHERS.slice(10, 14),
+  OTHERS.slice(14),
+])
   test(
     `slides ${slides.join(", ")} are the same on five screens`,
-    slides === SAMPLE ? {} : SOAK,
+    soakUnless(slides === SAMPLE),
     async ({ page, context, followers }) => {
       test.setTimeout(480_000);
       const figure = await context.newPage();
@@ -139,51 +148,49 @@ for (const slides of [SAMPLE, OTHERS.slice(0, 6), OTHERS.slice(6, 11), OTHERS.sl
     },
   );
 
-test(
-  "followers keep the step after a read and a reload, and follow an action",
-  SOAK,
-  async ({ page, followers }) => {
-    const { phone } = followers;
-    const kubectl = async (words: string, output: RegExp): Promise<void> => {
-      await openTerminal(page);
-      await enterLine(page, `kubectl ${words}`);
-      await terminalRow(page, output).waitFor();
-      await closeTerminal(page);
-    };
-    await showSlide(page, 7);
-    for (const step of [1, 2]) await advanceTo(page, step);
-    const before = await expectSame(page, followers);
-    await kubectl("get pods", /^NAME/);
-    // The next step follows within the time that the command takes.
-    const step = { ...before, caption: [before?.caption[0], expect.stringContaining("The cluster went on")] };
-    expect(await expectSame(page, followers)).toEqual(step);
-    await phone.reload();
-    expect(await expectSame(page, followers)).toEqual(step);
-    await phone.getByRole("button", { name: "Try it yourself" }).click();
-    await expect(phone.locator(".transport")).toBeVisible();
-    await phone.getByRole("button", { name: "Back to the class" }).click();
-    expect(await expectSame(page, followers)).toEqual(step);
-    await kubectl("scale deployment web --replicas=4", /scaled/);
-    await expect.poll(async () => (await phone.evaluate(readSlide))?.pods.length).toBe(4);
-    await page.evaluate(() => window.kubarium.pause());
-    await expectSame(page, followers);
-    await page.getByRole("button", { name: "Exit", exact: true }).press("Enter");
-    for (const screen of Object.values(followers))
-      await expect(screen.locator("[data-slide]")).toHaveCount(0);
-  },
-);
+test("followers keep the step after a read and a reload, and follow an action", async ({
+  page,
+  followers,
+}) => {
+  const { phone } = followers;
+  const kubectl = async (words: string, output: RegExp): Promise<void> => {
+    await openTerminal(page);
+    await enterLine(page, `kubectl ${words}`);
+    await terminalRow(page, output).waitFor();
+    await closeTerminal(page);
+  };
+  await showSlide(page, 7);
+  for (const step of [1, 2]) await advanceTo(page, step);
+  const before = await expectSame(page, followers);
+  await kubectl("get pods", /^NAME/);
+  // The next step follows within the time that the command takes.
+  const step = { ...before, caption: [before?.caption[0], expect.stringContaining("The cluster went on")] };
+  expect(await expectSame(page, followers)).toEqual(step);
+  await phone.reload();
+  expect(await expectSame(page, followers)).toEqual(step);
+  await phone.getByRole("button", { name: "Try it yourself" }).click();
+  await expect(phone.locator(".transport")).toBeVisible();
+  await phone.getByRole("button", { name: "Back to the class" }).click();
+  expect(await expectSame(page, followers)).toEqual(step);
+  await kubectl("scale deployment web --replicas=4", /scaled/);
+  await expect.poll(async () => (await phone.evaluate(readSlide))?.pods.length).toBe(4);
+  await page.evaluate(() => window.kubarium.pause());
+  await expectSame(page, followers);
+  await page.getByRole("button", { name: "Exit", exact: true }).press("Enter");
+  for (const screen of Object.values(followers)) await expect(screen.locator("[data-slide]")).toHaveCount(0);
+});
 
-test("a vote survives an action, a jump and the teacher's reload", SOAK, async ({ page, followers }) => {
+test("a vote survives an action, a jump and the teacher's reload", async ({ page, followers }) => {
   const { phone, speaker } = followers;
   await speaker.close();
   const counted = page.getByRole("button", { name: "Show the answers (1)" });
   await showSlide(page, 6);
-  await advanceTo(page, 1);
+  for (const step of [1, 2]) await advanceTo(page, step);
   await phone.getByRole("button", { name: /^A / }).click();
   await counted.waitFor();
   await page.keyboard.press("+");
   await expect(phone.locator("[data-slide-answer]")).toHaveCount(0);
-  await advanceTo(page, 1);
+  await advanceTo(page, 2);
   await expect(phone.locator("[data-slide-answer]")).toHaveCount(3);
   await page.keyboard.type("7\n");
   await counted.waitFor({ state: "detached" });
@@ -191,7 +198,7 @@ test("a vote survives an action, a jump and the teacher's reload", SOAK, async (
   await counted.waitFor();
   await page.reload();
   await counted.waitFor();
-  for (const step of [2, 3, 4]) await advanceTo(page, step);
+  for (const step of [3, 4, 5]) await advanceTo(page, step);
   await expect(phone.locator("[data-slide-verdict]")).toHaveText("You chose A. The correct answer is C.");
   await expect(phone.locator("[data-votes]")).toHaveText(["1 vote", "0 votes", "0 votes"]);
 });

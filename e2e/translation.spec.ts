@@ -1,9 +1,8 @@
 /** The page under a browser's translator. */
 // Covers: app/ui/learn/lessons, app/ui/views/slide
-// Sweeps: app/ui/views/slide, app/ui/learn/lessons
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { onHost, open, runFor } from "./fixtures/page";
-import { soakUnless } from "./fixtures/soak";
+import { test } from "./fixtures/tab";
 import { imitateTranslation } from "./fixtures/translator";
 
 /** An area whose text is compared, and the steps that change it. */
@@ -57,25 +56,21 @@ const visibleText = async (page: Page, area: string): Promise<string> =>
   (await page.locator(area).allInnerTexts()).join(" ").replaceAll(/\s+/g, " ");
 
 for (const [name, { area, steps }] of Object.entries(CASES))
-  test(
-    `${name} shows the same text when translated`,
-    soakUnless(name === "a lesson"),
-    async ({ page, context }) => {
-      const plain = await context.newPage();
-      const errors: Error[] = [];
-      page.on("pageerror", (error) => errors.push(error));
-      await imitateTranslation(page);
-      for (const step of steps) {
-        await Promise.all([step(plain), step(page)]);
-        await page.locator(area).locator("font").first().waitFor({ state: "attached" });
-        await expect(async () => {
-          expect(await visibleText(page, area)).toBe(await visibleText(plain, area));
-        }).toPass({ timeout: 20_000 });
-      }
-      await expect(page.locator(".machines font")).toHaveCount(0);
-      expect(errors).toEqual([]);
-    },
-  );
+  test(`${name} shows the same text when translated`, async ({ page: plain, context }) => {
+    const page = await context.newPage();
+    const errors: Error[] = [];
+    page.on("pageerror", (error) => errors.push(error));
+    await imitateTranslation(page);
+    for (const step of steps) {
+      await Promise.all([step(plain), step(page)]);
+      await page.locator(area).locator("font").first().waitFor({ state: "attached" });
+      await expect(async () => {
+        expect(await visibleText(page, area)).toBe(await visibleText(plain, area));
+      }).toPass({ timeout: 20_000 });
+    }
+    await expect(page.locator(".machines font")).toHaveCount(0);
+    expect(errors).toEqual([]);
+  });
 
 test("React's text nodes stay usable after each kind of translation", async ({ page }) => {
   await open(page);

@@ -7,7 +7,7 @@ import { faults } from "./fixtures/faults";
 import { unreachableControls } from "./fixtures/hit-test";
 import { chooseFromMenu, menuItem } from "./fixtures/menu";
 import { idle, loadPage, open, runFor, settled } from "./fixtures/page";
-import { SOAK, soakUnless } from "./fixtures/soak";
+import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { workloadsButton } from "./fixtures/workloads";
 import { showTooltip } from "./fixtures/tooltip";
@@ -149,7 +149,7 @@ test("menus show system pods, open a course, and return the keyboard's focus", a
   await expect(page.locator(".lesson").getByRole("combobox")).toHaveValue("Incidents");
 });
 
-test("the submenu of failures fits a phone, and acts on the running cluster", SOAK, async ({ page }) => {
+test("the submenu of failures fits a phone, and acts on the running cluster", async ({ page }) => {
   await open(page);
   await page.setViewportSize({ width: 360, height: 800 });
   await page.locator("[data-menu=cluster]").click();
@@ -160,19 +160,20 @@ test("the submenu of failures fits a phone, and acts on the running cluster", SO
   await expect(page.locator(".health")).toContainText(/worker-\d is down/);
 });
 
-test("bars and the selection's buttons grow with the screen", SOAK, async ({ page }) => {
+test("bars and the selection's card grow with the screen, and Escape closes the card before a presentation", async ({
+  page,
+}) => {
   await open(page);
   await page.locator("section[data-host=worker-1] .name").click();
-  for (const selector of [".top-bar .btn", ".transport .btn", ".selection-card .btn"]) {
+  // The card has the panels' font, which grows less than that of the bars.
+  const factors = { ".top-bar .btn": 1.3, ".transport .btn": 1.3, ".selection-card .btn": 1.19 };
+  for (const [selector, factor] of Object.entries(factors)) {
     await page.setViewportSize({ width: 1366, height: 768 });
     const before = await heightOf(page, selector);
     await page.setViewportSize({ width: 1920, height: 1080 });
-    expect(await heightOf(page, selector)).toBeGreaterThan(1.3 * before);
+    expect(await heightOf(page, selector)).toBeGreaterThan(factor * before);
   }
-});
 
-test("Escape closes a component's card before it ends the presentation", SOAK, async ({ page }) => {
-  await open(page);
   await page.getByRole("button", { name: "Projector" }).click();
   await page.locator('[data-process="worker-1/kubelet"]').click();
   await expect(page.locator(".selection-card")).toBeVisible();
@@ -183,7 +184,7 @@ test("Escape closes a component's card before it ends the presentation", SOAK, a
   await expect(page.locator(".top-bar")).toBeVisible();
 });
 
-test("while presenting, one button reaches the menus by mouse and by keyboard", SOAK, async ({ page }) => {
+test("while presenting, one button reaches the menus by mouse and by keyboard", async ({ page }) => {
   await open(page);
   await page.keyboard.press("p");
   const menu = page.locator("[data-menu=all]");

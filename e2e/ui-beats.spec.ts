@@ -1,10 +1,8 @@
 /** The stage narrates the components' decisions in order, one caption at a time. */
 // Covers: app/ui/panels/story-list, app/ui/views/caption, app/ui/views/machines
-// Sweeps: app/ui/views/caption
 import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import type { Locator, Page } from "@playwright/test";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { places, unseen } from "./fixtures/visibility";
 import { idle, open, loadPage } from "./fixtures/page";
@@ -67,24 +65,35 @@ test("one click powers off a worker, and captions narrate the recovery in order"
   await expect(page.getByRole("group", { name: "Health of the cluster" })).toBeVisible();
 });
 
-test("a phone narrates a worker failure without needing a keyboard", SOAK, async ({ page }) => {
-  // No caption is skipped here, so each stays for its full reading time.
-  test.slow();
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto("/");
-  const worker = page.locator("section[data-host=worker-2]");
-  await worker.getByRole("button", { name: /^worker-2/ }).click();
-  await page.getByRole("button", { name: "Power off", exact: true }).click();
-  await expect(captionFor(page, "power-lost")).toContainText("worker-2 lost power");
-  await expect(worker).toHaveAttribute("data-actual", "off");
-  await expect(worker).toHaveAttribute("data-lit", "");
-  for (const key of ["node-silent", "pods-evicted", "pods-created", "pods-placed"])
-    await expect(captionFor(page, key)).toBeVisible();
-  await chooseFromMenu(page, "view", "Timeline");
-  await expect(page.getByRole("tabpanel", { name: "Timeline" })).toContainText("worker-2 lost power");
-  await page.getByRole("button", { name: /^Undo: / }).click();
-  await expect(worker).toHaveAttribute("data-actual", "on");
-  await expect(captionFor(page, "")).toContainText("A simulated Kubernetes cluster");
+test.describe(() => {
+  test.use({ fastClocks: "worker", viewport: { width: 390, height: 844 } });
+  test("a phone narrates a worker failure without needing a keyboard", async ({ page }) => {
+    await open(page);
+    const worker = page.locator("section[data-host=worker-2]");
+    await worker.getByRole("button", { name: /^worker-2/ }).click();
+    await page.getByRole("button", { name: "Power off", exact: true }).click();
+    await expect(captionFor(page, "power-lost")).toContainText("worker-2 lost power");
+    await expect(worker).toHaveAttribute("data-actual", "off");
+    await expect(worker).toHaveAttribute("data-lit", "");
+    // A caption passes too fast for polling.
+    const seen = await page.evaluateHandle(() => {
+      const keys = new Set<string | undefined>();
+      new MutationObserver(() => {
+        const caption = document.querySelector<HTMLElement>("[data-caption]");
+        if (caption?.checkVisibility()) keys.add(caption.dataset["caption"]);
+      }).observe(document.body, { subtree: true, childList: true, attributeFilter: ["data-caption"] });
+      return keys;
+    });
+    await page.locator("[data-play]").click();
+    await expect
+      .poll(() => seen.evaluate((keys) => [...keys].join(" ")))
+      .toMatch(/node-silent.* pods-evicted.* pods-created.* pods-placed/);
+    await chooseFromMenu(page, "view", "Timeline");
+    await expect(page.getByRole("tabpanel", { name: "Timeline" })).toContainText("worker-2 lost power");
+    await page.getByRole("button", { name: /^Undo: / }).click();
+    await expect(worker).toHaveAttribute("data-actual", "on");
+    await expect(captionFor(page, "")).toContainText("A simulated Kubernetes cluster");
+  });
 });
 
 test("a preset situation shows its failure and the responsible component, and opens its controllers", async ({

@@ -1,9 +1,7 @@
 /** Building a cluster from empty machines: slots, the checklist and "Start the rest". */
 // Covers: app/ui/learn/checklist, app/ui/views/machines
-// Sweeps: app/ui/learn/checklist
 import { expect, type Locator, type Page } from "@playwright/test";
 import { loadPage, runFor } from "./fixtures/page";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 
 test.use({ fastClocks: "worker" });
@@ -26,7 +24,7 @@ async function startAndRun(page: Page, ...ids: string[]): Promise<void> {
   await runFor(page, 45);
 }
 
-test("a clicker leads from empty machines to served users, and no machine moves", SOAK, async ({ page }) => {
+test("a clicker leads from empty machines to served users, and no machine moves", async ({ page }) => {
   await openEmpty(page, "&present=1");
   const boxes = await machineBoxes(page);
   // The presenter keeps clicking. A press too many has no effect on the checklist.
@@ -43,7 +41,7 @@ test("a clicker leads from empty machines to served users, and no machine moves"
   await expect(metLines(page)).toHaveCount(0);
 });
 
-test("a status that wraps to two lines moves no machine", SOAK, async ({ page }) => {
+test("a status that wraps to two lines moves no machine", async ({ page }) => {
   await openEmpty(page, "&present=1");
   const boxes = await machineBoxes(page);
   await page.evaluate(() => window.kubarium.pause());
@@ -82,38 +80,36 @@ test("the worst order is explained and ends complete; a link restores it, and Cl
   await expect(page.locator("[data-goal][data-met=false]")).toHaveCount(8);
 });
 
-test(
-  "Start the rest waits for a machine without power, and ends on Pause, Stop and Undo",
-  SOAK,
-  async ({ page }) => {
-    await openEmpty(page);
-    await page.evaluate(async () => {
-      await window.kubarium.run({ type: "power-off", host: "master-1" });
-      await window.kubarium.run({ type: "power-off", host: "worker-1" });
-      await window.kubarium.run({ type: "power-off", host: "worker-2" });
-    });
-    const rest = page.locator("[data-action=start-rest]");
+test("Start the rest waits for a machine without power, and ends on Pause, Stop and Undo", async ({
+  page,
+}) => {
+  await openEmpty(page);
+  await page.evaluate(async () => {
+    await window.kubarium.run({ type: "power-off", host: "master-1" });
+    await window.kubarium.run({ type: "power-off", host: "worker-1" });
+    await window.kubarium.run({ type: "power-off", host: "worker-2" });
+  });
+  const rest = page.locator("[data-action=start-rest]");
+  await rest.click();
+  await expect(page.locator(".checklist footer")).toContainText("master-1 has no power");
+  await page.evaluate(() => window.kubarium.run({ type: "power-on", host: "master-1" }));
+  await expect(slot(page, "master-1/etcd")).toHaveCount(0);
+  for (const interrupt of [
+    () => rest.click(),
+    () =>
+      page.evaluate(() =>
+        window.kubarium.run({ type: "stop-component", host: "master-1", component: "etcd" }),
+      ),
+    () => page.evaluate(() => window.kubarium.undo()),
+  ]) {
+    await expect(rest).toHaveAttribute("data-running", "true");
+    await interrupt();
+    await expect(rest).toHaveAttribute("data-running", "false");
     await rest.click();
-    await expect(page.locator(".checklist footer")).toContainText("master-1 has no power");
-    await page.evaluate(() => window.kubarium.run({ type: "power-on", host: "master-1" }));
-    await expect(slot(page, "master-1/etcd")).toHaveCount(0);
-    for (const interrupt of [
-      () => rest.click(),
-      () =>
-        page.evaluate(() =>
-          window.kubarium.run({ type: "stop-component", host: "master-1", component: "etcd" }),
-        ),
-      () => page.evaluate(() => window.kubarium.undo()),
-    ]) {
-      await expect(rest).toHaveAttribute("data-running", "true");
-      await interrupt();
-      await expect(rest).toHaveAttribute("data-running", "false");
-      await rest.click();
-    }
-  },
-);
+  }
+});
 
-test("a worker shows its taint, and the component that its kube-proxy waits for", SOAK, async ({ page }) => {
+test("a worker shows its taint, and the component that its kube-proxy waits for", async ({ page }) => {
   await openEmpty(page);
   await page.evaluate(() => window.kubarium.pause());
   await startAndRun(page, "master-1/etcd", "master-1/kube-apiserver", "master-1/kube-controller-manager");

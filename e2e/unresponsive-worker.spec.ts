@@ -1,8 +1,9 @@
 /** The page warns of an unresponsive worker, clears the warning on recovery, and offers to stop it and rewind. */
 // Covers only what every spec depends on.
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { hang } from "./fixtures/hang";
+import { test } from "./fixtures/unpainted";
 
 /** Opens the page with a fake clock, pauses the cluster and performs one action. */
 async function open(page: Page): Promise<void> {
