@@ -1,5 +1,6 @@
 /** Names the timer that automatic speed is skipping, and counts down to it. */
-import { useEffect, useState, type ReactNode } from "react";
+import { useEffect, useLayoutEffect, useState, type ReactNode } from "react";
+import { flushSync } from "react-dom";
 import type { WaitReason } from "../../../../scene/model/timers";
 import { text } from "../../../i18n/text";
 import { OMIT_FROM_PICTURES } from "../../core/components/picture-role";
@@ -28,6 +29,15 @@ const isInView = (selector: string | undefined): boolean =>
 function Timer({ reason, end }: { readonly reason: WaitReason; readonly end: number }): ReactNode {
   const [isShown, setIsShown] = useState(!IN_VIEW[reason]);
   useEffect(() => onSlowPaint(() => setIsShown(!isInView(IN_VIEW[reason]))), [reason]);
+  // A card's countdown can begin later than the wait. The row gives way before both are painted.
+  useLayoutEffect(() => {
+    if (!isShown || !IN_VIEW[reason]) return undefined;
+    const observer = new MutationObserver(() => {
+      if (isInView(IN_VIEW[reason])) flushSync(() => setIsShown(false));
+    });
+    observer.observe(document.body, { childList: true, subtree: true, attributeFilter: ["style"] });
+    return () => observer.disconnect();
+  }, [isShown, reason]);
   return (
     isShown && (
       <p role="timer" className="wait-countdown" data-wait={reason} {...OMIT_FROM_PICTURES}>
