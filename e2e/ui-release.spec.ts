@@ -1,6 +1,6 @@
 /** The workload bar releases, breaks and rolls back, and versions show on pods and responses. */
 // Covers: app/ui/views/workload-cards, app/ui/views/machines
-import { expect } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { unreachableControls } from "./fixtures/hit-test";
 import { open, runFor } from "./fixtures/page";
@@ -42,4 +42,58 @@ test("one click releases, breaks or rolls back, and Undo takes it back", async (
   await runFor(page, 60);
   await expect(button("toggle-autoscaler")).toHaveAttribute("aria-pressed", "true");
   await expect(page.locator("[data-cpu-usage]")).toContainText("target 50 %");
+});
+
+/** Runs a command, and stops before its effect is complete. */
+async function start(page: Page, line: string): Promise<void> {
+  await page.evaluate(
+    (typed) => window.kubarium.run({ type: "shell", id: typed, session: "9", line: typed, width: 80 }),
+    line,
+  );
+  await runFor(page, 0.5);
+}
+
+test("a control that folds away passes the keyboard's focus on", async ({ page }) => {
+  await open(page);
+  const button = (id: string) => page.locator(`.bar-workload [data-action=${id}]`);
+  await button("release").press("Enter");
+  await expect(page.locator(".transport .undo")).toContainText("set image");
+  await runFor(page, 0.5);
+  await expect(button("roll-back")).toBeFocused();
+
+  // The menu returns the focus to its own button.
+  await button("more-releases").press("Enter");
+  await expect(page.getByRole("menuitem").first()).toBeFocused();
+  await page.keyboard.press("Escape");
+  await expect(button("more-releases")).toBeFocused();
+
+  await page.evaluate(() => window.kubarium.undo());
+  await expect(button("more-releases")).toHaveCount(0);
+  await expect(page.locator(".bar-workload :focus")).toBeVisible();
+
+  await start(page, "kubectl scale deployment web --replicas=4");
+  await page.locator(".milestone-line [data-milestone=ready]").focus();
+  await start(page, "kubectl rollout restart deployment web");
+  await expect(button("milestones")).toBeFocused();
+
+  await start(page, "kubectl delete deployment web");
+  await expect(button("workloads")).toBeFocused();
+});
+
+test("on a card, Release passes the focus to Roll back, unless the focus has left it", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page);
+  const button = (id: string) => page.locator(`[data-workload$="/web"] [data-action=${id}]`);
+  await button("milestones").click();
+  await button("release").press("Enter");
+  await expect(page.locator("[data-control=undo]")).toBeAttached();
+  await runFor(page, 0.5);
+  await expect(button("roll-back")).toBeFocused();
+
+  await runFor(page, 40);
+  await button("release").focus();
+  await button("release").blur();
+  await start(page, "kubectl rollout restart deployment web");
+  await expect(button("release")).toHaveCount(0);
+  await expect(page.locator(":focus")).toHaveCount(0);
 });

@@ -9,6 +9,7 @@ import { entityHandlers } from "../selection/entity";
 import { isBatch, useFocusedWorkload } from "../shared/focused-workload";
 import { useSelected } from "../shared/use-scene";
 import { BarMilestones } from "./bar-milestones";
+import { keepFocusInside } from "./keep-focus";
 import { AddButton, useIsUnbuilt, WorkloadRow } from "./ledger";
 import { Desired, JobSummary, ProgressNote } from "./workload-card";
 import { ListButton, useWorkloadList, WorkloadList, type List } from "./workload-list";
@@ -45,7 +46,7 @@ export function WorkloadBar(): ReactNode {
   const isUnbuilt = useIsUnbuilt();
   const isStarting = useCluster((state) => sceneOf(state) === null);
   return (
-    <section className="workload-bar" aria-label={text.ledger.bar} {...entityHandlers}>
+    <section ref={keepFocusInside} className="workload-bar" aria-label={text.ledger.bar} {...entityHandlers}>
       {workload ? (
         <Focused workload={workload} list={list} />
       ) : (

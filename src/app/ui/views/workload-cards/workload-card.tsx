@@ -18,6 +18,7 @@ import { entityMark } from "../selection/entity";
 import { useTruth } from "../shared/use-scene";
 import { ReleaseButtons } from "./bar-parts";
 import { jobSummaryOf, progressNoteOf, qualifiersOf, summaryOf } from "./card-content";
+import { keepFocusInside } from "./keep-focus";
 import { MilestoneRows, NOTE_LOOKS, Rollout, useMilestones } from "./milestone-rows";
 import { Scaler } from "./scaler";
 
@@ -156,7 +157,7 @@ function Details({
   const milestones = useMilestones({ workload, pods }, tally, pending);
   return (
     <>
-      <div className="px-[0.6em] pb-2 *:flex-wrap">
+      <div ref={keepFocusInside} className="px-[0.6em] pb-2 *:flex-wrap">
         <ReleaseButtons workload={workload} width={Infinity} />
       </div>
       <div className="milestone-rows">
