@@ -1,14 +1,10 @@
-/** The lectures after the first: their menus, addresses and articles, and each press. */
+/** The lectures after the first: their menus, addresses, articles, homework and special slides. */
 // Covers: app/article, app/lessons, app/ui/teach/deck, app/ui/teach/lecture, app/ui/views/machines
 import { pathToFileURL } from "node:url";
 import { expect, type Page } from "@playwright/test";
-import { LECTURE_NAMES } from "../.ci/lectures.mjs";
 import { chooseFromMenu } from "./fixtures/menu";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { loadPage } from "./fixtures/page";
-
-const LECTURES = LECTURE_NAMES.filter((name) => name !== "architecture");
 
 const positionOf = (page: Page): Promise<string> =>
   page.locator("[data-moment]").evaluate(({ dataset }) => `${dataset["moment"]}/${dataset["slideStep"]}`);
@@ -56,17 +52,6 @@ test("the course opens an article, whose figures are its lecture's slides", asyn
   await expect(figure.locator("[data-slide-caption]")).toContainText("A ConfigMap stores settings");
 });
 
-for (const lecture of LECTURES)
-  test(`presses through the lecture ${lecture}`, SOAK, async ({ page }) => {
-    test.slow();
-    await page.goto(`/?lecture=${lecture}`);
-    await pressUntil(page, "[data-moment][data-end]");
-    await expect(page.locator("[data-slide-body] a").first()).toHaveAttribute(
-      "href",
-      /\?(?:lesson|incident)=/,
-    );
-  });
-
 test("a case shows only a command's output until the vote, and its picture with the answer", async ({
   page,
 }) => {
@@ -85,27 +70,26 @@ test("a case shows only a command's output until the vote, and its picture with 
   await expect(cause).toBeVisible();
 });
 
-test(
-  "the saved homework of a lecture assigns its incidents, and its links open them",
-  SOAK,
-  async ({ context, page }, info) => {
-    await loadPage(page, "/?lecture=troubleshooting&slide=14");
-    await page.mouse.move(300, 300);
-    const saved = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Save the homework" }).first().click();
-    const file = info.outputPath("homework.html");
-    await (await saved).saveAs(file);
-    const home = await context.newPage();
-    await home.goto(pathToFileURL(file).href);
-    await expect(home.getByText("0 of 6 incidents repaired").first()).toBeVisible();
-    await home.goto(`${pathToFileURL(file).href}?lecture=troubleshooting&slide=14`);
-    const opened = home.waitForEvent("popup");
-    await home.getByRole("link", { name: "incident 19" }).click();
-    const incident = await opened;
-    await expect(incident.locator('[data-incident="19"]')).toBeVisible();
-    await Promise.all([incident.close(), home.close()]);
-  },
-);
+test("the saved homework of a lecture assigns its incidents, and its links open them", async ({
+  context,
+  page,
+}, info) => {
+  await loadPage(page, "/?lecture=troubleshooting&slide=14");
+  await page.mouse.move(300, 300);
+  const saved = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Save the homework" }).first().click();
+  const file = info.outputPath("homework.html");
+  await (await saved).saveAs(file);
+  const home = await context.newPage();
+  await home.goto(pathToFileURL(file).href);
+  await expect(home.getByText("0 of 6 incidents repaired").first()).toBeVisible();
+  await home.goto(`${pathToFileURL(file).href}?lecture=troubleshooting&slide=14`);
+  const opened = home.waitForEvent("popup");
+  await home.getByRole("link", { name: "incident 19" }).click();
+  const incident = await opened;
+  await expect(incident.locator('[data-incident="19"]')).toBeVisible();
+  await Promise.all([incident.close(), home.close()]);
+});
 
 test("a traced request moves no pod, and is one line on a slide that hides the rules", async ({ page }) => {
   await loadPage(page, "/?lecture=networking&slide=17");

@@ -50,6 +50,13 @@ describe.each(LECTURES)("$name", async (lecture) => {
     );
   });
 
+  it("closes with links to its exercises", () => {
+    const last = slides.findLast(({ isSkipped }) => !isSkipped)!;
+    const body = last.steps.at(-1)?.body ?? last.body;
+    const kinds = lecture.name === "architecture" ? ["lab"] : ["lesson", "incident"];
+    expect(kinds).toContain(/\]\(\.\/\?(\w+)=/.exec(body?.markdown ?? "")?.[1]);
+  });
+
   it("gives each picture an anchor, notes, prose, a description, a condition and an existing lesson", () => {
     // An opening without prose has no section in the article.
     const sections = pictures.filter((slide) => slide !== slides[0] || slide.prose);
