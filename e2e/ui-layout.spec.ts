@@ -193,24 +193,30 @@ const RUNS = SCREENS.flatMap((screen, turn) => {
   ];
 });
 
-for (const { width, height, query, lang, name, isSelected } of RUNS)
-  test(
-    `nothing is clipped or covered at ${width}×${height} in ${lang}: ${name}`,
-    soakUnless(name === "sample" && width !== 1366),
-    async ({ page }) => {
-      test.slow();
-      await page.setViewportSize({ width, height });
-      await loadPage(page, `/?lang=${lang}&${query}`);
-      await expectClean(page, "first screen");
-      await causeFailure(page);
-      for (const [at, view] of Object.entries(VIEWS).entries())
-        await checkView(page, view, (index) => isSelected(at + index));
+for (const { width, height, query, lang, name, isSelected } of RUNS) {
+  const where = `at ${width}×${height} in ${lang}: ${name}`;
+  const isSample = name === "sample" && width !== 1366;
 
-      await loadPage(page, `/?lang=${lang}`);
-      await page.locator(RESTORE_PROMPT).waitFor();
-      await expectClean(page, "restore prompt");
+  test(`nothing is clipped or covered ${where}`, soakUnless(isSample), async ({ page }) => {
+    test.slow();
+    await page.setViewportSize({ width, height });
+    await loadPage(page, `/?lang=${lang}&${query}`);
+    await expectClean(page, "first screen");
+    await causeFailure(page);
+    for (const [at, view] of Object.entries(VIEWS).entries())
+      await checkView(page, view, (index) => isSelected(at + index));
 
-      for (const [column, address] of Object.entries(COLUMNS)) {
+    await loadPage(page, `/?lang=${lang}`);
+    await page.locator(RESTORE_PROMPT).waitFor();
+    await expectClean(page, "restore prompt");
+  });
+
+  for (const [column, address] of Object.entries(COLUMNS))
+    test(
+      `nothing is clipped or covered beside ${column} ${where}`,
+      soakUnless(isSample),
+      async ({ page }) => {
+        await page.setViewportSize({ width, height });
         await loadPage(page, `/?lang=${lang}&${query}&${address}`);
         await page.locator(column).getByRole("radio").first().check();
         await expectClean(page, column);
@@ -218,9 +224,9 @@ for (const { width, height, query, lang, name, isSelected } of RUNS)
         await causeFailure(page);
         for (const view of Object.entries(VIEWS).filter((_, at) => isSelected(at)))
           await checkView(page, view, () => true, column);
-      }
-    },
-  );
+      },
+    );
+}
 
 const shell = (page: Page, line: string): Promise<unknown> =>
   page.evaluate(

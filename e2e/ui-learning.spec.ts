@@ -11,6 +11,8 @@ import { forgetProgress } from "./fixtures/progress";
 import { test } from "./fixtures/tab";
 import { loadPage } from "./fixtures/page";
 
+test.use({ fastClocks: "worker" });
+
 const LESSONS = ["01-want-three-have-three", "02-a-crash-is-not-a-delete"] as const;
 
 /** Clicks a button that saves a file. */

@@ -8,9 +8,11 @@ import { chooseFromMenu } from "./fixtures/menu";
 import { marked } from "marked";
 import { awaitExplanation, awaitTask } from "./fixtures/clicker";
 import { faults } from "./fixtures/faults";
-import { SOAK, soakUnless, TIERS } from "./fixtures/soak";
+import { soakUnless, TIERS } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { loadPage } from "./fixtures/page";
+
+test.use({ fastClocks: "worker" });
 
 const panel = (page: Page) => page.locator(".lesson");
 
@@ -67,7 +69,7 @@ test("a lesson, including Show me, works by keyboard", async ({ page }) => {
   await expect(panel(page).locator("[data-panel-focus]")).toBeFocused();
 });
 
-test("a step stops at its goal, and the terminal follows the steps", SOAK, async ({ page }) => {
+test("a step stops at its goal, and the terminal follows the steps", async ({ page }) => {
   await page.goto("/?lesson=42-masters-and-workers&step=4");
   await panel(page).getByRole("radio").first().check();
   await panel(page).getByRole("button", { name: "Submit guess" }).click();
@@ -77,7 +79,7 @@ test("a step stops at its goal, and the terminal follows the steps", SOAK, async
   const rows = page.locator(".xterm-rows");
   await expect(rows).toContainText("configured");
   await expect(panel(page)).toHaveAttribute("data-phase", "why");
-  await page.waitForTimeout(2000);
+  await expect(page.locator(".transport [data-play]")).toHaveAttribute("aria-label", /^Play/);
   await expect(page.locator("[data-clock]")).toContainText(/^00:/);
   await panel(page).getByRole("button", { name: "Next step" }).click();
   await expect(rows).toBeHidden();
@@ -88,7 +90,7 @@ test("a step stops at its goal, and the terminal follows the steps", SOAK, async
   await expect(rows).not.toContainText("web.yaml");
 });
 
-test("a topic ends with a recap that offers the next topic", SOAK, async ({ page }) => {
+test("a topic ends with a recap that offers the next topic", async ({ page }) => {
   await page.goto("/?present=1&lesson=50-the-cloud-controller-manager&step=99");
   await panel(page).getByRole("button", { name: "Skip" }).click();
   await expect(panel(page)).toContainText("Masters run the control plane.");
@@ -98,7 +100,7 @@ test("a topic ends with a recap that offers the next topic", SOAK, async ({ page
   await expect(panel(page)).toHaveAttribute("data-lesson", "02-a-crash-is-not-a-delete");
 });
 
-test("a lesson fits on a phone", SOAK, async ({ page }) => {
+test("a lesson fits on a phone", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("/?lesson=01-want-three-have-three");
   // All machines are visible above the question.
@@ -123,23 +125,28 @@ test("a lesson fits on a phone", SOAK, async ({ page }) => {
   await expect(page.getByRole("button", { name: "Scale web down" })).toBeInViewport({ ratio: 1 });
 });
 
-test("goals stay in view on a tablet when workloads are added", SOAK, async ({ page }) => {
-  await page.setViewportSize({ width: 820, height: 1180 });
-  await page.goto("/?lesson=03-who-told-whom");
-  await panel(page).getByRole("radio").first().check();
-  await panel(page).getByRole("button", { name: "Submit guess" }).click();
-  await panel(page).getByRole("button", { name: "Show me" }).click();
-  await expect(page.locator(".workload-bar")).toContainText("hello");
-  const covered = () =>
-    panel(page).evaluate((lesson) => {
-      const edge = lesson.querySelector("footer")?.getBoundingClientRect().top ?? 0;
-      const goals = [...lesson.querySelectorAll("[data-check]")];
-      return goals.filter((goal) => goal.getBoundingClientRect().bottom > edge).length;
-    });
-  await expect.poll(covered).toBe(0);
+test.describe("in real time", () => {
+  // The goals are measured before the last one is met.
+  test.use({ fastClocks: "none" });
+
+  test("goals stay in view on a tablet when workloads are added", async ({ page }) => {
+    await page.setViewportSize({ width: 820, height: 1180 });
+    await page.goto("/?lesson=03-who-told-whom");
+    await panel(page).getByRole("radio").first().check();
+    await panel(page).getByRole("button", { name: "Submit guess" }).click();
+    await panel(page).getByRole("button", { name: "Show me" }).click();
+    await expect(page.locator(".workload-bar")).toContainText("hello");
+    const covered = () =>
+      panel(page).evaluate((lesson) => {
+        const edge = lesson.querySelector("footer")?.getBoundingClientRect().top ?? 0;
+        const goals = [...lesson.querySelectorAll("[data-check]")];
+        return goals.filter((goal) => goal.getBoundingClientRect().bottom > edge).length;
+      });
+    await expect.poll(covered).toBe(0);
+  });
 });
 
-test("all goals of a lesson are in view when presenting", SOAK, async ({ page }) => {
+test("all goals of a lesson are in view when presenting", async ({ page }) => {
   await page.goto("/?present=1&lesson=03-who-told-whom");
   await panel(page).getByRole("radio").first().check();
   await panel(page).getByRole("button", { name: "Submit guess" }).click();
@@ -154,16 +161,14 @@ test("all goals of a lesson are in view when presenting", SOAK, async ({ page })
   expect(cut).toBeLessThanOrEqual(0);
 });
 
-test(
-  "when presenting, replica counts stay visible beside a question after a machine fails",
-  SOAK,
-  async ({ page }) => {
-    await page.goto("/?present=1&lesson=01-want-three-have-three");
-    await expect(page.locator(".bar-name").first()).toBeInViewport({ ratio: 1 });
-    await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
-    await expect(page.locator('[data-milestone=running][data-value="2"]')).toBeInViewport({ ratio: 1 });
-  },
-);
+test("when presenting, replica counts stay visible beside a question after a machine fails", async ({
+  page,
+}) => {
+  await page.goto("/?present=1&lesson=01-want-three-have-three");
+  await expect(page.locator(".bar-name").first()).toBeInViewport({ ratio: 1 });
+  await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
+  await expect(page.locator('[data-milestone=running][data-value="2"]')).toBeInViewport({ ratio: 1 });
+});
 
 function beginsWithQuestion(id: string): boolean {
   const [header = "", first = header] = readFileSync(`src/app/lessons/${id}.md`, "utf8").split(/^## /m);
@@ -320,34 +325,30 @@ test("Skip and Back change the step, and a later visit offers to resume it", asy
   await expect(heading).toHaveText("Without controllers");
 });
 
-test(
-  "a lesson opens at its title, but does not take the focus while the user types",
-  SOAK,
-  async ({ page }) => {
-    await page.setViewportSize({ width: 1280, height: 500 });
-    await page.goto("/");
-    const opener = page.getByRole("button", { name: "Learn", exact: true });
-    await opener.press("Enter");
-    await page.getByRole("menuitem", { name: "All lessons" }).press("Enter");
-    const title = panel(page).getByRole("heading", { level: 2 });
-    await expect(title).toBeFocused();
-    await panel(page).getByRole("button", { name: "Close the lessons" }).press("Enter");
-    await expect(opener).toBeFocused();
+test("a lesson opens at its title, but does not take the focus while the user types", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 500 });
+  await page.goto("/");
+  const opener = page.getByRole("button", { name: "Learn", exact: true });
+  await opener.press("Enter");
+  await page.getByRole("menuitem", { name: "All lessons" }).press("Enter");
+  const title = panel(page).getByRole("heading", { level: 2 });
+  await expect(title).toBeFocused();
+  await panel(page).getByRole("button", { name: "Close the lessons" }).press("Enter");
+  await expect(opener).toBeFocused();
 
-    await page.goto("/?lesson=12-a-service-is-a-question");
-    await expect(title).toBeFocused();
-    await page.evaluate(() => window.kubarium.ready);
-    await page.locator("[data-dock=kubectl]").click();
-    const terminal = page.getByRole("textbox", { name: "Terminal input" });
-    await expect(terminal).toBeFocused();
-    const skip = panel(page).getByRole("button", { name: "Skip" });
-    await skip.scrollIntoViewIfNeeded();
-    await skip.click();
-    await expect(panel(page).locator("h3").first()).toHaveText("A wrong selector");
-    await expect(title).toBeInViewport();
-    await expect(terminal).toBeFocused();
-  },
-);
+  await page.goto("/?lesson=12-a-service-is-a-question");
+  await expect(title).toBeFocused();
+  await page.evaluate(() => window.kubarium.ready);
+  await page.locator("[data-dock=kubectl]").click();
+  const terminal = page.getByRole("textbox", { name: "Terminal input" });
+  await expect(terminal).toBeFocused();
+  const skip = panel(page).getByRole("button", { name: "Skip" });
+  await skip.scrollIntoViewIfNeeded();
+  await skip.click();
+  await expect(panel(page).locator("h3").first()).toHaveText("A wrong selector");
+  await expect(title).toBeInViewport();
+  await expect(terminal).toBeFocused();
+});
 
 test("a custom lesson file is validated, played, and shared as a link", async ({ page }) => {
   await loadPage(page);
@@ -391,26 +392,24 @@ test("a custom lesson file is validated, played, and shared as a link", async ({
   await expect(panel(page)).toContainText("Lesson complete.");
 });
 
-test(
-  "a clicker shows commands and their output, and keeps working with the terminal open",
-  SOAK,
-  async ({ page }) => {
-    await page.goto("/?present=1&lesson=33-unauthorized-or-forbidden");
-    await panel(page).getByRole("radio").first().check();
-    await panel(page).getByRole("button", { name: "Submit guess" }).click();
-    await panel(page).getByRole("button", { name: "Show me" }).waitFor();
-    await hurry(page);
-    await awaitTask(page);
-    await page.keyboard.press("PageDown");
-    await expect(page.locator("#dock-kubectl")).toBeVisible();
-    await expect(panel(page)).toContainText("(401)");
-    const rows = page.locator(".xterm-rows");
-    await expect(rows).toContainText(/kubectl get pods.*Unauthorized.*approved/);
-    await awaitExplanation(page);
-    await page.keyboard.press("ArrowRight");
-    await expect(rows).toBeHidden();
-  },
-);
+test("a clicker shows commands and their output, and keeps working with the terminal open", async ({
+  page,
+}) => {
+  await page.goto("/?present=1&lesson=33-unauthorized-or-forbidden");
+  await panel(page).getByRole("radio").first().check();
+  await panel(page).getByRole("button", { name: "Submit guess" }).click();
+  await panel(page).getByRole("button", { name: "Show me" }).waitFor();
+  await hurry(page);
+  await awaitTask(page);
+  await page.keyboard.press("PageDown");
+  await expect(page.locator("#dock-kubectl")).toBeVisible();
+  await expect(panel(page)).toContainText("(401)");
+  const rows = page.locator(".xterm-rows");
+  await expect(rows).toContainText(/kubectl get pods.*Unauthorized.*approved/);
+  await awaitExplanation(page);
+  await page.keyboard.press("ArrowRight");
+  await expect(rows).toBeHidden();
+});
 
 test("the keyboard enters the map on a task's target, and a line names its keys", async ({ page }) => {
   await page.goto("/?lesson=45-the-controllers&step=6");

@@ -1,10 +1,8 @@
 /** The map as the picture of a slide. */
 // Covers: app/ui/views/machines, app/ui/views/slide
-// Sweeps: app/ui/views/slide
 import { expect } from "@playwright/test";
 import { findCoveredText } from "./fixtures/covered-text";
 import { loadPage, presentDeck, runFor } from "./fixtures/page";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 
 /** Runs in the page. */
@@ -77,7 +75,7 @@ const DECK = [
   "```steps\n- start\n  Three pods run.\n- pods-created\n```",
 ].join("\n\n");
 
-test("a phone numbers the watch and the writes of a step, and they cross no text", SOAK, async ({ page }) => {
+test("a phone numbers the watch and the writes of a step, and they cross no text", async ({ page }) => {
   await presentDeck(page, DECK);
   await page.keyboard.press("PageDown");
   for (const size of [

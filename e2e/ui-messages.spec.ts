@@ -104,10 +104,18 @@ test("without a quorum, requests for votes are lost, and a write waits at the AP
   await expect(write).toHaveAttribute("data-lost");
 });
 
-test("the arrows of an election appear only after its tokens", async ({ page }) => {
+test("the new leader and the arrows of an election appear only after its tokens", async ({ page }) => {
   await loadPage(page);
   const log = await watch(page, "[data-token=vote], [data-etcd-message=vote]");
   await page.locator("[data-power=master-3]").click();
+  await page
+    .locator("[data-token=vote]", { hasText: /^vote$/ })
+    .first()
+    .waitFor({ state: "attached" });
+  await page.evaluate(() => window.kubarium.pause());
+  await expect(page.locator("[data-etcd-role=leader]")).toHaveCount(0);
+  await page.evaluate(() => window.kubarium.resume());
+  await expect(page.locator("[data-etcd-role=leader]")).toHaveCount(1);
   await expect(page.locator("[data-caption=etcd-leads]")).toBeVisible({ timeout: 30_000 });
   await expect(page.locator("[data-etcd-message=vote]")).toHaveCount(1);
   const isToken = (await log()).map((one) => /^vote \S+\/etcd /.test(one));

@@ -117,16 +117,3 @@ test("pause() holds a token and the picture still, and a press or an action ends
   await expect(page.locator("[data-token]")).toHaveCount(0);
   await expect(page.locator('[data-etcd-replicas="3"]')).toHaveCount(3);
 });
-
-test("votes travel before the new leader shows", async ({ page }) => {
-  await loadPage(page);
-  await page.locator("[data-power=master-3]").click();
-  await page
-    .locator("[data-token=vote]", { hasText: /^vote$/ })
-    .first()
-    .waitFor({ state: "attached" });
-  await page.evaluate(() => window.kubarium.pause());
-  await expect(page.locator("[data-etcd-role=leader]")).toHaveCount(0);
-  await page.evaluate(() => window.kubarium.resume());
-  await expect(page.locator("[data-etcd-role=leader]")).toHaveCount(1);
-});

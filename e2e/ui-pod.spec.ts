@@ -1,8 +1,6 @@
 /** The inside view of a pod. */
 // Covers: app/ui/views/inside, app/ui/views/tour
-// Sweeps: app/ui/views/inside/pod
 import { expect, type Page } from "@playwright/test";
-import { SOAK } from "./fixtures/soak";
 import { loadPage, open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
@@ -85,41 +83,37 @@ test("shows which fields open the node to each container, on a tab with its own 
   await expect(page.locator("[data-container=app]")).toContainText("listens on :80");
 });
 
-test(
-  "names a crash, an OOM kill and a failed init container during their back-off",
-  SOAK,
-  async ({ page }) => {
-    await open(page);
-    const stress = {
-      name: "app",
-      image: "polinux/stress",
-      command: ["stress", "--vm", "1", "--vm-bytes", "250M"],
-      resources: { limits: { memory: "64Mi" } },
-    };
-    const cases = [
-      ["crash", { containers: [{ name: "app", ...FAILING }] }, "app crashed", "Crashed (code 1)"],
-      ["oom", { containers: [stress] }, "ran out of memory", "OOMKilled (code 137)"],
-      [
-        "init",
-        { initContainers: [{ name: "setup", ...FAILING }], containers: [NGINX] },
-        "setup failed",
-        "Init failed (code 1)",
-      ],
-    ] as const;
-    for (const [name, spec] of cases) await createPod(page, name, spec);
-    await runFor(page, 140);
-    for (const [name, , headline, exit] of cases) {
-      const chip = page.locator(`[data-pod="default/${name}"]`);
-      await chip.press("Enter");
-      await expect(page.locator(HEADLINE)).toContainText(headline);
-      await expect(page.locator("[data-lane$='/exits']")).toContainText(exit);
-      await page.keyboard.press("Escape");
-      await expect(chip).toBeFocused();
-    }
-  },
-);
+test("names a crash, an OOM kill and a failed init container during their back-off", async ({ page }) => {
+  await open(page);
+  const stress = {
+    name: "app",
+    image: "polinux/stress",
+    command: ["stress", "--vm", "1", "--vm-bytes", "250M"],
+    resources: { limits: { memory: "64Mi" } },
+  };
+  const cases = [
+    ["crash", { containers: [{ name: "app", ...FAILING }] }, "app crashed", "Crashed (code 1)"],
+    ["oom", { containers: [stress] }, "ran out of memory", "OOMKilled (code 137)"],
+    [
+      "init",
+      { initContainers: [{ name: "setup", ...FAILING }], containers: [NGINX] },
+      "setup failed",
+      "Init failed (code 1)",
+    ],
+  ] as const;
+  for (const [name, spec] of cases) await createPod(page, name, spec);
+  await runFor(page, 140);
+  for (const [name, , headline, exit] of cases) {
+    const chip = page.locator(`[data-pod="default/${name}"]`);
+    await chip.press("Enter");
+    await expect(page.locator(HEADLINE)).toContainText(headline);
+    await expect(page.locator("[data-lane$='/exits']")).toContainText(exit);
+    await page.keyboard.press("Escape");
+    await expect(chip).toBeFocused();
+  }
+});
 
-test("keeps a deleted pod, offers its replacement, and closes with Back", SOAK, async ({ page }) => {
+test("keeps a deleted pod, offers its replacement, and closes with Back", async ({ page }) => {
   await open(page);
   await page.locator(WEB_POD).dblclick();
   await expect(page).toHaveURL(/inside=pod/);
@@ -133,7 +127,7 @@ test("keeps a deleted pod, offers its replacement, and closes with Back", SOAK, 
   await expect(page.locator("section[data-host=worker-2]")).toBeVisible();
 });
 
-test("opens from Objects, Application and a request's tour, and returns there", SOAK, async ({ page }) => {
+test("opens from Objects, Application and a request's tour, and returns there", async ({ page }) => {
   await open(page);
   const card = page.locator("[data-container]");
   for (const [key, view] of [
@@ -156,35 +150,33 @@ test("opens from Objects, Application and a request's tour, and returns there", 
   await expect(page.locator("[data-hop=pod] .tour-card")).toBeVisible();
 });
 
-test(
-  "lists a container's settings, and marks a variable that its ConfigMap has outdated",
-  SOAK,
-  async ({ page }) => {
-    await page.goto("/?inside=pod/default/shop&masters=1&workers=1&controlPlane=dedicated");
-    await page.locator(HEADLINE).waitFor();
-    const path = "/api/v1/namespaces/default/configmaps";
-    const write = (method: "POST" | "PUT", COLOR: string): Promise<unknown> =>
-      page.evaluate((request) => window.kubarium.request(request), {
-        method,
-        path: method === "PUT" ? `${path}/settings` : path,
-        body: { metadata: { name: "settings" }, data: { COLOR } },
-      });
-    await createPod(page, "shop", {
-      containers: [{ ...NGINX, envFrom: [{ configMapRef: { name: "settings" } }] }],
+test("lists a container's settings, and marks a variable that its ConfigMap has outdated", async ({
+  page,
+}) => {
+  await page.goto("/?inside=pod/default/shop&masters=1&workers=1&controlPlane=dedicated");
+  await page.locator(HEADLINE).waitFor();
+  const path = "/api/v1/namespaces/default/configmaps";
+  const write = (method: "POST" | "PUT", COLOR: string): Promise<unknown> =>
+    page.evaluate((request) => window.kubarium.request(request), {
+      method,
+      path: method === "PUT" ? `${path}/settings` : path,
+      body: { metadata: { name: "settings" }, data: { COLOR } },
     });
-    await write("POST", "<i>blue");
-    await runFor(page, 30);
-    const row = page.locator("[data-setting=COLOR]");
-    await expect(row).toContainText("current");
-    await page.evaluate(() => window.kubarium.resume());
-    await write("PUT", "green");
-    await expect(row).toHaveAttribute("data-setting-outdated", "read-at-start");
-    await expect(row.locator("b")).toHaveText("<i>blue");
-    await expect(page.locator(HEADLINE)).toContainText("until the container starts again");
-  },
-);
+  await createPod(page, "shop", {
+    containers: [{ ...NGINX, envFrom: [{ configMapRef: { name: "settings" } }] }],
+  });
+  await write("POST", "<i>blue");
+  await runFor(page, 30);
+  const row = page.locator("[data-setting=COLOR]");
+  await expect(row).toContainText("current");
+  await page.evaluate(() => window.kubarium.resume());
+  await write("PUT", "green");
+  await expect(row).toHaveAttribute("data-setting-outdated", "read-at-start");
+  await expect(row.locator("b")).toHaveText("<i>blue");
+  await expect(page.locator(HEADLINE)).toContainText("until the container starts again");
+});
 
-test("a slide marks a restart, and strikes out the file that it has cost", SOAK, async ({ page }) => {
+test("a slide marks a restart, and strikes out the file that it has cost", async ({ page }) => {
   await loadPage(page, "/?lecture=storage&slide=6&step=4");
   const card = page.locator("[data-container=db]");
   await expect(card.locator("[data-change=gone]")).toHaveText("/tmp/log", { timeout: 30_000 });

@@ -1,8 +1,6 @@
 /** A question can be answered while its step is set up, so its answers must not move under the pointer meanwhile. */
 // Covers: app/ui/learn/lessons
-// Sweeps: app/ui/learn/lessons
 import { expect, test, type Page } from "@playwright/test";
-import { SOAK } from "./fixtures/soak";
 
 /** Runs in the page. Records each position at which the first answer is drawn, until its step is set up. */
 function recordAnswerPositions(): void {
@@ -31,7 +29,7 @@ test("answers appear together with the YAML above them", async ({ page }) => {
   expect(positions).toHaveLength(1);
 });
 
-test("on a phone, answers wait for the stage above them", SOAK, async ({ page }) => {
+test("on a phone, answers wait for the stage above them", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   expect((await answerPositions(page, 1)).join()).not.toContain("during");
 });

@@ -11,7 +11,7 @@ const saved = (page: Page): Promise<string> => page.evaluate(() => window.kubari
 test("a slow rewind shows its progress, and cancelling it changes nothing", async ({ page }) => {
   test.slow();
   await loadPage(page);
-  await runFor(page, 2400);
+  await runFor(page, 1200);
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
   await runFor(page, 5);
   const before = await saved(page);

@@ -1,8 +1,6 @@
 /** "What if" with a numeric parameter: a guess, the result for each value, then one scenario on the stage. */
 // Covers: app/ui/panels/what-if
-// Sweeps: app/ui/panels/what-if
 import { expect } from "@playwright/test";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { loadPage } from "./fixtures/page";
 
@@ -27,7 +25,7 @@ test("a numeric What if takes a guess, shows each value's result, and opens one 
   expect(web).toMatchObject({ want: 1, reallyReady: 0 });
 });
 
-test("on a phone the answers to a lesson's question are in view", SOAK, async ({ page }) => {
+test("on a phone the answers to a lesson's question are in view", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("/?lesson=37-how-many-copies");
   await page.getByRole("radio").first().check();

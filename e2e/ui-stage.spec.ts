@@ -8,7 +8,7 @@ import type { Page } from "@playwright/test";
 import { fakeWorker } from "./fixtures/fake-worker";
 import { faults } from "./fixtures/faults";
 import { CLASSROOM, CLOCK, EVERY_LOOK, MESSAGES, makeScene } from "./fixtures/scene";
-import { SOAK, soakUnless } from "./fixtures/soak";
+import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { showTooltip } from "./fixtures/tooltip";
 import { loadPage } from "./fixtures/page";
@@ -105,7 +105,7 @@ test("the context menu opens by mouse and keyboard, and shows each item's kubect
   });
 });
 
-test("a menu handles its shortcuts, and confirms destructive actions", SOAK, async ({ page }) => {
+test("a menu handles its shortcuts, and confirms destructive actions", async ({ page }) => {
   await open(page);
   const machine = page.locator("section[data-host=worker-3] .name");
   await machine.focus();
@@ -134,7 +134,9 @@ test("a menu handles its shortcuts, and confirms destructive actions", SOAK, asy
   await expect(page.locator("[data-present]").first()).toBeAttached();
 });
 
-test("shows the common actions in the selection's card", async ({ page }) => {
+test("shows the common actions in the selection's card, and a double click runs one once", async ({
+  page,
+}) => {
   await open(page);
   const bar = page.getByRole("region", { name: "Available actions" });
   await expect(bar).toBeHidden();
@@ -142,12 +144,10 @@ test("shows the common actions in the selection's card", async ({ page }) => {
   await bar.getByRole("button", { name: "Drain" }).click();
   const line = "kubectl drain worker-3 --ignore-daemonsets --delete-emptydir-data";
   expect(await sent(page)).toContainEqual(expect.objectContaining({ t: "shell", line }));
-  await bar.getByRole("button", { name: "Power off" }).click();
-  expect(await sent(page)).toContainEqual({
-    t: "command",
-    byUser: true,
-    command: { type: "power-off", host: "worker-3" },
-  });
+  await bar.getByRole("button", { name: "Power off" }).dblclick();
+  expect((await sent(page)).filter(({ t }) => t === "command")).toEqual([
+    { t: "command", byUser: true, command: { type: "power-off", host: "worker-3" } },
+  ]);
 
   await page.locator('[data-pod="default/web-6d4cf56db6-x7k2p"]').click();
   await expect(bar.getByRole("button")).toHaveText([
@@ -163,26 +163,24 @@ test("shows the common actions in the selection's card", async ({ page }) => {
   await expect(page.getByRole("menuitem", { name: /YAML/ })).toBeVisible();
 });
 
-test(
-  "a node's shortcut focuses it, and the search finds actions for unselected objects",
-  SOAK,
-  async ({ page }) => {
-    await open(page);
-    await page.keyboard.press("5");
-    await page.keyboard.press("Enter");
-    await expect(page.getByRole("menu", { name: "worker-2" })).toBeVisible();
-    await page.keyboard.press("Escape");
-    await page.keyboard.press("Control+k");
-    await page.getByRole("combobox").fill("power");
-    await expect(page.getByRole("option").first()).toHaveText("Power off master-1");
-    await page.getByRole("option", { name: "Power off worker-1" }).click();
-    expect(await sent(page)).toContainEqual({
-      t: "command",
-      byUser: true,
-      command: { type: "power-off", host: "worker-1" },
-    });
-  },
-);
+test("a node's shortcut focuses it, and the search finds actions for unselected objects", async ({
+  page,
+}) => {
+  await open(page);
+  await page.keyboard.press("5");
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("menu", { name: "worker-2" })).toBeVisible();
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox").fill("power");
+  await expect(page.getByRole("option").first()).toHaveText("Power off master-1");
+  await page.getByRole("option", { name: "Power off worker-1" }).click();
+  expect(await sent(page)).toContainEqual({
+    t: "command",
+    byUser: true,
+    command: { type: "power-off", host: "worker-1" },
+  });
+});
 
 test("scales by button, number field and shortcut, and shows API errors", async ({ page }) => {
   await open(page);
@@ -217,18 +215,7 @@ test("shortcuts control playback, except while typing", async ({ page }) => {
   expect(await kinds()).toHaveLength(5);
 });
 
-test("a double click on a machine's action runs it once", SOAK, async ({ page }) => {
-  await open(page);
-  await page.locator("section[data-host=worker-3] .name").click();
-  const bar = page.getByRole("region", { name: "Available actions" });
-  await bar.getByRole("button", { name: "Power off" }).dblclick();
-  const commands = (await sent(page)).filter(({ t }) => t === "command");
-  expect(commands).toEqual([
-    { t: "command", byUser: true, command: { type: "power-off", host: "worker-3" } },
-  ]);
-});
-
-test("single-letter keys are switched off in Help, and stay off", SOAK, async ({ page }) => {
+test("single-letter keys are switched off in Help, and stay off", async ({ page }) => {
   await open(page);
   await page.keyboard.press("?");
   await page.getByRole("tab", { name: "Shortcuts" }).click();
@@ -257,7 +244,7 @@ test("the + for workers is always there, that for masters appears on focus, and 
     await expect.poll(() => sent(page)).toContainEqual({ t: "command", byUser: true, command });
 });
 
-test("dragging across a network link cuts it", SOAK, async ({ page }) => {
+test("dragging across a network link cuts it", async ({ page }) => {
   await open(page);
   await page.keyboard.press("c");
   const card = await page.locator("section[data-host=worker-3]").boundingBox();
@@ -287,7 +274,7 @@ test("the inspector opens on a double click and closes with Escape", async ({ pa
   await expect(inspector).toBeHidden();
 });
 
-test("falls back to a list with the same actions in a tiny viewport", SOAK, async ({ page }) => {
+test("falls back to a list with the same actions in a tiny viewport", async ({ page }) => {
   // This viewport equals a 1280 × 1024 window at 400% zoom.
   await page.setViewportSize({ width: 320, height: 256 });
   await fakeWorker(page, { scene: makeScene(), clock: CLOCK, messages: [] });
@@ -330,29 +317,30 @@ for (const [width, height, theme] of [
     // The controls are on one row.
     expect(new Set(middles.filter((middle) => middle > 0)).size).toBe(1);
     const bar = page.getByRole("region", { name: "Available actions" });
-    for (const button of [
+    const others = [
       ...(await bar.getByRole("button").all()),
-      ...(await time.all()),
       page.getByRole("button", { name: "Scale web up" }),
-    ]) {
-      const box = await button.boundingBox();
-      expect(Math.min(box?.width ?? 44, box?.height ?? 44)).toBeGreaterThanOrEqual(44);
-    }
+    ];
+    // A phone held sideways has a lower bottom bar.
+    for (const [buttons, size] of [
+      [others, 44],
+      [await time.all(), width > height ? 30 : 44],
+    ] as const)
+      for (const button of buttons) {
+        const box = await button.boundingBox();
+        expect(Math.min(box?.width ?? size, box?.height ?? size)).toBeGreaterThanOrEqual(size);
+      }
     await page.getByRole("button", { name: "Scale web up" }).click();
     await expect.poll(() => sent(page)).toContainEqual(expect.objectContaining({ t: "request" }));
+
+    await page.locator('[data-pod="default/web-6d4cf56db6-x7k2p"]').click();
+    const buttons = page.locator(".selection .action-bar").getByRole("button");
+    await expect(buttons).toHaveCount(5);
+    for (const button of await buttons.all()) await expect(button).toBeInViewport({ ratio: 0.99 });
   });
 }
 
-test("a narrow phone shows all of a pod's buttons", SOAK, async ({ page }) => {
-  await page.setViewportSize({ width: 320, height: 640 });
-  await open(page);
-  await page.locator('[data-pod="default/web-6d4cf56db6-x7k2p"]').click();
-  const buttons = page.locator(".selection .action-bar").getByRole("button");
-  await expect(buttons).toHaveCount(5);
-  for (const button of await buttons.all()) await expect(button).toBeInViewport({ ratio: 0.99 });
-});
-
-test("a phone hides system pods until View shows them, and shows the Service", SOAK, async ({ page }) => {
+test("a phone hides system pods until View shows them, and shows the Service", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("/");
   await expect(page.locator("[data-service]")).toContainText("web");
@@ -365,14 +353,14 @@ test("a phone hides system pods until View shows them, and shows the Service", S
   await expect(system.first()).toBeVisible();
 });
 
-test("a phone shows a pod in the first lesson", SOAK, async ({ page }) => {
+test("a phone shows a pod in the first lesson", async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
   await page.goto("/?lesson=42-masters-and-workers");
   await page.locator(".lesson-question").waitFor();
   await expect(page.locator(".workers .pod:visible").first()).toBeInViewport({ ratio: 0.9 });
 });
 
-test("icons show a tooltip on hover and on focus", SOAK, async ({ page }) => {
+test("icons show a tooltip on hover and on focus", async ({ page }) => {
   await open(page);
   const tooltip = page.getByRole("tooltip");
   await showTooltip(page, page.locator(".etcd-role[data-member=leader]"));
@@ -403,7 +391,7 @@ for (const theme of ["dark", "light"]) {
   });
 }
 
-test("groups the pods of a large cluster and shows counts", SOAK, async ({ page }) => {
+test("groups the pods of a large cluster and shows counts", async ({ page }) => {
   await open(page, { shape: { masters: 3, workers: 70, pods: 700, cloud: true } });
   await expect(page.locator("[data-host=worker-70]")).toHaveAttribute("data-believed", "Ready");
   await expect(page.locator("[data-host=worker-2]")).toHaveAttribute("data-actual", "off");

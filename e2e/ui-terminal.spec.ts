@@ -3,10 +3,11 @@
 // Sweeps: app/ui/panels/terminal
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
+import { displayedTime } from "./combinations/controls";
 import { faults } from "./fixtures/faults";
-import { SOAK, soakUnless } from "./fixtures/soak";
+import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
-import { open, loadPage, runFor } from "./fixtures/page";
+import { open, loadPage, runFor, SECOND } from "./fixtures/page";
 
 const screenOf = (page: Page): Locator => page.locator(".xterm-rows");
 const row = (page: Page, text: string | RegExp): Locator =>
@@ -51,7 +52,7 @@ test("runs kubectl and pipes, and Escape leaves the terminal", async ({ page }) 
   await expect(row(page, "v: command not found")).toHaveCount(1);
 });
 
-test("using a pod's short name prints a hint with its full name", SOAK, async ({ page }) => {
+test("using a pod's short name prints a hint with its full name", async ({ page }) => {
   await openTerminal(page);
   const pods = page.locator('[data-pod^="default/web-"]');
   const whole = (await pods.first().getAttribute("data-pod"))?.split("/")[1] ?? "";
@@ -64,31 +65,27 @@ test("using a pod's short name prints a hint with its full name", SOAK, async ({
   await expect(row(page, "Type ")).toHaveCount(0);
 });
 
-test(
-  "keys typed outside the open terminal go to the terminal and trigger no shortcut",
-  SOAK,
-  async ({ page }) => {
-    await openTerminal(page);
-    const card = page.locator("section[data-host=worker-2]");
-    await card.locator(".name").click();
-    await run(page, "Kubectl get nodes -o wide | wc -l");
-    await expect(row(page, "Kubectl: command not found")).toHaveCount(1);
-    await card.locator(".name").click();
-    await page.keyboard.press("ArrowUp");
-    await page.keyboard.press("Control+c");
-    await card.locator(".name").click();
-    await run(page, "kubectl get nodes");
-    await expect(row(page, /^worker-2\s+Ready/)).toHaveCount(1);
-    // While a file is open, the editor receives the keys.
-    await run(page, "vi note");
-    await expect(page.getByRole("textbox", { name: "Editor: note" })).toBeFocused();
-    await card.locator(".name").click();
-    await page.keyboard.type("kx");
-    await expect(page.getByRole("textbox", { name: "Editor: note" })).toHaveText("kx");
-    await expect(card).toHaveAttribute("data-actual", "on");
-    await expect(page.locator("[data-cut]")).toHaveCount(0);
-  },
-);
+test("keys typed outside the open terminal go to the terminal and trigger no shortcut", async ({ page }) => {
+  await openTerminal(page);
+  const card = page.locator("section[data-host=worker-2]");
+  await card.locator(".name").click();
+  await run(page, "Kubectl get nodes -o wide | wc -l");
+  await expect(row(page, "Kubectl: command not found")).toHaveCount(1);
+  await card.locator(".name").click();
+  await page.keyboard.press("ArrowUp");
+  await page.keyboard.press("Control+c");
+  await card.locator(".name").click();
+  await run(page, "kubectl get nodes");
+  await expect(row(page, /^worker-2\s+Ready/)).toHaveCount(1);
+  // While a file is open, the editor receives the keys.
+  await run(page, "vi note");
+  await expect(page.getByRole("textbox", { name: "Editor: note" })).toBeFocused();
+  await card.locator(".name").click();
+  await page.keyboard.type("kx");
+  await expect(page.getByRole("textbox", { name: "Editor: note" })).toHaveText("kx");
+  await expect(card).toHaveAttribute("data-actual", "on");
+  await expect(page.locator("[data-cut]")).toHaveCount(0);
+});
 
 test("a destructive shortcut needs confirmation, which stray typing cannot give", async ({ page }) => {
   await openTerminal(page);
@@ -118,31 +115,29 @@ test("a destructive shortcut needs confirmation, which stray typing cannot give"
   await expect(card).toHaveAttribute("data-actual", "off");
 });
 
-test(
-  "Tab completes programs, kinds, names and files; the history can be walked and searched",
-  SOAK,
-  async ({ page }) => {
-    await openTerminal(page);
-    await page.keyboard.type("kube");
-    await page.keyboard.press("Tab");
-    await page.keyboard.type("get deploym");
-    await page.keyboard.press("Tab");
-    await page.keyboard.type("we");
-    await page.keyboard.press("Tab");
-    await expect(row(page, /^~ \$ kubectl get deployments?(?:\.apps)? web/)).toHaveCount(1);
-    await page.keyboard.press("Enter");
-    await expect(row(page, /^web\s+3\/3/)).toHaveCount(1);
-    await page.keyboard.type("cat po");
-    await page.keyboard.press("Tab");
-    await run(page, "| head -2");
-    await expect(row(page, /^kind: Pod/)).toHaveCount(1);
-    await page.keyboard.press("Control+r");
-    await page.keyboard.type("deploy");
-    await expect(row(page, /\(search\)`deploy': kubectl get deployments?/)).toHaveCount(1);
-    await page.keyboard.press("Enter");
-    await expect(row(page, /^web\s+3\/3/)).toHaveCount(2);
-  },
-);
+test("Tab completes programs, kinds, names and files; the history can be walked and searched", async ({
+  page,
+}) => {
+  await openTerminal(page);
+  await page.keyboard.type("kube");
+  await page.keyboard.press("Tab");
+  await page.keyboard.type("get deploym");
+  await page.keyboard.press("Tab");
+  await page.keyboard.type("we");
+  await page.keyboard.press("Tab");
+  await expect(row(page, /^~ \$ kubectl get deployments?(?:\.apps)? web/)).toHaveCount(1);
+  await page.keyboard.press("Enter");
+  await expect(row(page, /^web\s+3\/3/)).toHaveCount(1);
+  await page.keyboard.type("cat po");
+  await page.keyboard.press("Tab");
+  await run(page, "| head -2");
+  await expect(row(page, /^kind: Pod/)).toHaveCount(1);
+  await page.keyboard.press("Control+r");
+  await page.keyboard.type("deploy");
+  await expect(row(page, /\(search\)`deploy': kubectl get deployments?/)).toHaveCount(1);
+  await page.keyboard.press("Enter");
+  await expect(row(page, /^web\s+3\/3/)).toHaveCount(2);
+});
 
 test("a command updates the stage, and Undo reverts it together with later input", async ({ page }) => {
   await openTerminal(page);
@@ -163,7 +158,7 @@ test("a command updates the stage, and Undo reverts it together with later input
   await expect(prompt(page)).toHaveCount(1);
 });
 
-test("the terminal distinguishes an opened session from a rewind", SOAK, async ({ page }) => {
+test("the terminal distinguishes an opened session from a rewind", async ({ page }) => {
   await openTerminal(page);
   await run(page, "kubectl scale deployment web --replicas=4");
   await expect(row(page, /scaled/)).toHaveCount(1);
@@ -189,29 +184,25 @@ test("a watch runs until Ctrl+C, and a workload's button shows its kubectl equiv
   await expect(row(page, /^130/)).toHaveCount(1);
 });
 
-test(
-  "an output line highlights its pod on the stage, and a click selects the pod",
-  SOAK,
-  async ({ page }) => {
-    await openTerminal(page);
-    await run(page, "kubectl get pods");
-    const line = row(page, /^web-\S+\s+1\/1/).first();
-    await expect(line).toBeVisible();
-    const name = (/^(\S+)/.exec((await line.textContent()) ?? "") ?? [])[1] ?? "";
-    const box = await line.boundingBox();
-    if (!box) throw new Error("the line is not on the screen");
-    await page.mouse.move(box.x + 20, box.y + box.height / 2);
-    await page.mouse.move(box.x + 24, box.y + box.height / 2);
-    const pod = page.locator(`[data-pod="default/${name}"]`);
-    await expect(pod).toHaveAttribute("data-pointed", "true");
-    await page.mouse.click(box.x + 24, box.y + box.height / 2);
-    await page.mouse.move(box.x + 24, 100);
-    await expect(pod).not.toHaveAttribute("data-pointed", "true");
-    await page.keyboard.press("Escape");
-    await page.keyboard.press("i");
-    await expect(page.getByRole("heading", { name })).toBeVisible();
-  },
-);
+test("an output line highlights its pod on the stage, and a click selects the pod", async ({ page }) => {
+  await openTerminal(page);
+  await run(page, "kubectl get pods");
+  const line = row(page, /^web-\S+\s+1\/1/).first();
+  await expect(line).toBeVisible();
+  const name = (/^(\S+)/.exec((await line.textContent()) ?? "") ?? [])[1] ?? "";
+  const box = await line.boundingBox();
+  if (!box) throw new Error("the line is not on the screen");
+  await page.mouse.move(box.x + 20, box.y + box.height / 2);
+  await page.mouse.move(box.x + 24, box.y + box.height / 2);
+  const pod = page.locator(`[data-pod="default/${name}"]`);
+  await expect(pod).toHaveAttribute("data-pointed", "true");
+  await page.mouse.click(box.x + 24, box.y + box.height / 2);
+  await page.mouse.move(box.x + 24, 100);
+  await expect(pod).not.toHaveAttribute("data-pointed", "true");
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("i");
+  await expect(page.getByRole("heading", { name })).toBeVisible();
+});
 
 test("vi opens the editor; saved text is in the file, unsaved changes can be brought back", async ({
   page,
@@ -296,76 +287,64 @@ for (const where of ["on the workstation", "in a pod"]) {
   );
 }
 
-test("lines typed while another still runs are run after it", SOAK, async ({ page }) => {
+test("a long command moves a paused clock by a minute, and lines typed meanwhile run after it", async ({
+  page,
+}) => {
   await openTerminal(page);
-  await page.evaluate(() => window.kubarium.resume());
-  await run(page, "sleep 20");
+  const from = await displayedTime(page);
+  await run(page, "sleep 100");
+  await expect.poll(() => displayedTime(page)).toBeGreaterThan(from + 60 * SECOND);
   await run(page, "echo typed ahead | tr a-z A-Z");
   await page.keyboard.type("echo begun");
+  await expect(page.getByText("Time is paused.")).toBeVisible();
+  expect(await displayedTime(page)).toBeLessThan(from + 80 * SECOND);
+  await runFor(page, 45);
   await expect(row(page, /TYPED AHEAD/)).toHaveCount(1);
   await expect(row(page, /\$ echo begun\s*$/)).toHaveCount(1);
 });
 
-test(
-  "the clock shows the time that a still-running command has used in a paused cluster",
-  SOAK,
-  async ({ page }) => {
-    await openTerminal(page);
-    const now = (): Promise<number> => page.evaluate(() => window.kubarium.scene().time);
-    const from = await now();
-    await run(page, "sleep 1000");
-    await expect.poll(now).toBeGreaterThan(from + 60_000_000);
-    await run(page, "echo typed ahead");
-    await expect(page.getByText("Time is paused.")).toBeVisible();
-    expect(await now()).toBeLessThan(from + 80_000_000);
-  },
-);
-
-test("keeps input that is typed while the terminal is loading", SOAK, async ({ page }) => {
-  await loadPage(page);
-  await page.keyboard.press("`");
-  await run(page, "echo abcdefghijklmnopqrstuvwxyz | tr a-z A-Z");
-  await expect(row(page, /^ABCDEFGHIJKLMNOPQRSTUVWXYZ/)).toHaveCount(1);
+test("the dock can be made taller by keys and by dragging, and the editor leaves the stage in view", async ({
+  page,
+}) => {
+  await openTerminal(page);
+  const zoom = async (): Promise<number> => {
+    const box = await page.locator("section[data-host=master-1]").boundingBox();
+    return (box?.width ?? 0) / 302;
+  };
+  await expect.poll(zoom).toBeGreaterThan(0.64);
+  await run(page, "vi web.yaml");
+  const editor = page.getByRole("region", { name: "Editor: web.yaml" });
+  await expect(editor.getByRole("textbox")).toBeFocused();
+  await expect.poll(zoom).toBeGreaterThan(0.64);
+  await page.keyboard.press("Escape");
+  await expect(editor).toHaveCount(0);
+  const handle = page.getByRole("separator", { name: "Height of the dock" });
+  const height = async (): Promise<number> => Number(await handle.getAttribute("aria-valuenow"));
+  const first = await height();
+  await handle.focus();
+  await page.keyboard.press("ArrowUp");
+  await expect.poll(height).toBe(first + 20);
+  await page.keyboard.press("Enter");
+  await expect.poll(height).toBe(first);
+  const box = await handle.boundingBox();
+  if (!box) throw new Error("the handle is not on the screen");
+  await page.mouse.move(box.x + 300, box.y + 6);
+  await page.mouse.down();
+  await page.mouse.move(box.x + 300, box.y - 94);
+  await page.mouse.up();
+  await expect.poll(height).toBeGreaterThan(first + 90);
+  await page.getByRole("button", { name: "Shorter" }).click();
+  await expect.poll(height).toBe(first);
 });
 
-test(
-  "the dock can be made taller by keys and by dragging, and the editor leaves the stage in view",
-  SOAK,
-  async ({ page }) => {
-    await openTerminal(page);
-    const zoom = async (): Promise<number> => {
-      const box = await page.locator("section[data-host=master-1]").boundingBox();
-      return (box?.width ?? 0) / 302;
-    };
-    await expect.poll(zoom).toBeGreaterThan(0.64);
-    await run(page, "vi web.yaml");
-    const editor = page.getByRole("region", { name: "Editor: web.yaml" });
-    await expect(editor.getByRole("textbox")).toBeFocused();
-    await expect.poll(zoom).toBeGreaterThan(0.64);
-    await page.keyboard.press("Escape");
-    await expect(editor).toHaveCount(0);
-    const handle = page.getByRole("separator", { name: "Height of the dock" });
-    const height = async (): Promise<number> => Number(await handle.getAttribute("aria-valuenow"));
-    const first = await height();
-    await handle.focus();
-    await page.keyboard.press("ArrowUp");
-    await expect.poll(height).toBe(first + 20);
-    await page.keyboard.press("Enter");
-    await expect.poll(height).toBe(first);
-    const box = await handle.boundingBox();
-    if (!box) throw new Error("the handle is not on the screen");
-    await page.mouse.move(box.x + 300, box.y + 6);
-    await page.mouse.down();
-    await page.mouse.move(box.x + 300, box.y - 94);
-    await page.mouse.up();
-    await expect.poll(height).toBeGreaterThan(first + 90);
-    await page.getByRole("button", { name: "Shorter" }).click();
-    await expect.poll(height).toBe(first);
-  },
-);
-
-test("runs programs that change no cluster", SOAK, async ({ page }) => {
-  await openTerminal(page);
+test("runs programs that change no cluster", async ({ page }) => {
+  await loadPage(page);
+  await test.step("input that is typed while the terminal is loading is kept", async () => {
+    await page.keyboard.press("`");
+    await run(page, "echo abcdefghijklmnopqrstuvwxyz | tr a-z A-Z");
+    await expect(row(page, /^ABCDEFGHIJKLMNOPQRSTUVWXYZ/)).toHaveCount(1);
+    await page.evaluate(() => window.kubarium.pause());
+  });
   await test.step("etcdctl lists the members when given etcd's certificate", async () => {
     await run(page, "source etcd.env; etcdctl member list");
     await expect(row(page, /^3, started, master-3/)).toHaveCount(1);
@@ -419,7 +398,7 @@ for (const theme of ["dark", "light"]) {
   );
 }
 
-test("follows new output after it was scrolled up and then enlarged", SOAK, async ({ page }) => {
+test("follows new output after it was scrolled up and then enlarged", async ({ page }) => {
   await openTerminal(page);
   const rows = await screenOf(page).locator("> div").count();
   await run(page, `seq ${rows}`);
@@ -434,7 +413,7 @@ test("follows new output after it was scrolled up and then enlarged", SOAK, asyn
   await expect(row(page, /^300\s*$/)).toHaveCount(1);
 });
 
-test("shows its prompt after it was resized and written to while hidden", SOAK, async ({ page }) => {
+test("shows its prompt after it was resized and written to while hidden", async ({ page }) => {
   await openTerminal(page);
   await run(page, "seq 40");
   await expect(row(page, /^40\s*$/)).toHaveCount(1);

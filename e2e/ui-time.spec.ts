@@ -1,10 +1,8 @@
 /** The timeline: viewing the past changes nothing, and acting in the past starts a new branch. */
 // Covers: app/ui/panels/story-list, app/ui/panels/timeline, app/ui/views/compare-branches
-// Sweeps: app/ui/panels/timeline, app/ui/views/compare-branches
 import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
-import { SOAK } from "./fixtures/soak";
 import { faults } from "./fixtures/faults";
 import { onHost, open, runFor, SECOND, settled } from "./fixtures/page";
 import { test } from "./fixtures/tab";
@@ -74,7 +72,7 @@ test("acting before an earlier power-off creates a branch, and both branches can
   expect(await hash(page)).toBe(other.hash);
 });
 
-test("dragging along the timeline shows the state at each instant", SOAK, async ({ page }) => {
+test("dragging along the timeline shows the state at each instant", async ({ page }) => {
   await open(page);
   const seen: { time: number; stage: string[] }[] = [];
   const commands = [
@@ -106,7 +104,7 @@ test("dragging along the timeline shows the state at each instant", SOAK, async 
   await expect.poll(() => stage(page)).toEqual(seen.at(-1)?.stage);
 });
 
-test("Undo works during playback, and the buttons keep working", SOAK, async ({ page }) => {
+test("Undo works during playback, and the buttons keep working", async ({ page }) => {
   await open(page);
   const wanted = (): Promise<number | undefined> =>
     page.evaluate(() => window.kubarium.scene().workloads["Deployment/default/web"]?.want);
@@ -172,7 +170,7 @@ test("opens a version 1 history, and reports the time at which its replay diverg
   await expect(page.getByRole("region", { name: "Timeline" })).toContainText(note);
 });
 
-test("compares two branches side by side, and shows their differences", SOAK, async ({ page }) => {
+test("compares two branches side by side, and shows their differences", async ({ page }) => {
   await open(page);
   for (const host of ["worker-2", "master-3"]) {
     await page.evaluate((one) => window.kubarium.run({ type: "power-off", host: one }), host);

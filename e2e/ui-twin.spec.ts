@@ -4,7 +4,6 @@ import { readFileSync } from "node:fs";
 import { expect, test as cold, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { faults } from "./fixtures/faults";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { loadPage } from "./fixtures/page";
 
@@ -149,7 +148,7 @@ test("a twin's worst scenario can be opened, and its machine powered on, by keyb
   await expect(machine).toHaveAttribute("data-actual", "on");
 });
 
-test("a phone shows a twin's assumptions and runs What if", SOAK, async ({ page }) => {
+test("a phone shows a twin's assumptions and runs What if", async ({ page }) => {
   await page.setViewportSize({ width: 375, height: 667 });
   await openDump(page, items);
   await page.locator("[data-twin]").click();
