@@ -9,8 +9,12 @@ const SLOW_PATHS = readFileSync(new URL("slow-tests.txt", import.meta.url), "utf
 /** @param {string} file relative to the root */
 const tierOf = (file) => (SLOW_PATHS.some((slow) => file.startsWith(slow)) ? "slow" : "quick");
 
-/** Tags are only known once a file is loaded, which is slow, so the text is searched. @param {string} file */
-const mentionsSoak = (file) => /soak/i.test(readFileSync(new URL(`../${file}`, import.meta.url), "utf8"));
+/**
+ * Tags are only known once a file is loaded, which is slow, so the text is searched. A lab's suite tags its own cases.
+ * @param {string} file
+ */
+const mentionsSoak = (file) =>
+  /soak|describeLab\(/i.test(readFileSync(new URL(`../${file}`, import.meta.url), "utf8"));
 
 /** @param {string} file @param {string} tier */
 const isIn = (file, tier) =>
