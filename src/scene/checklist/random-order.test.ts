@@ -43,7 +43,7 @@ function actualState({ kernel, recorded, machines }: Cluster): Record<Goal, bool
 
 const SEEDS = Array.from({ length: 30 }, (_, i) => i + 1);
 /** Every fifth seed has three masters. */
-const SAMPLE = [1, 2, 5];
+const SAMPLE = [1, 5];
 
 itSampled(
   SAMPLE,

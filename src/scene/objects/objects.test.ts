@@ -96,7 +96,7 @@ function expectAsInEtcd(world: ClusterHarness, namespace: string): void {
   expect(found).toEqual(expect.arrayContaining(ofServices.map(onCards)));
 }
 
-itSampled([1, 2], [3, 4])("matches the owner references and selectors in etcd, in random run %i", (seed) => {
+itSampled([1], [2, 3, 4])("matches the owner references and selectors in etcd, in random run %i", (seed) => {
   expect.hasAssertions();
   const rng = new Rng(seed, "objects");
   const world = new ClusterHarness({ seed, masters: rng.pick([1, 3]), workers: 3, traffic: 0 });

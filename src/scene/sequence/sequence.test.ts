@@ -158,7 +158,7 @@ it("offers another replay when more effects have occurred", () => {
   expect(look({ depth }).isForgotten).toBe(false);
 });
 
-itSampled([1, 2], [3, 4])("draws only traced messages and writes, each after its cause: seed %i", (seed) => {
+itSampled([1], [2, 3, 4])("draws only traced messages and writes, each after its cause: seed %i", (seed) => {
   const rng = new Rng(seed, "sequence");
   const world = new ClusterHarness(
     { seed, masters: rng.pick([1, 3]), traffic: 0 },

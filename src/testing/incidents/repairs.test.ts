@@ -487,7 +487,7 @@ for (const { id } of shopFaults)
     },
   );
 
-itSampled([2], [30])(
+itSampled([1], [30])(
   "manifests saved in one incident repair at most one in 15 of %i others",
   async (count) => {
     const [first = 0, ...others] = Array.from({ length: 100 }, (_, index) => FIRST_VARIED_NUMBER + index)

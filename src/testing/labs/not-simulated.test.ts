@@ -4,7 +4,6 @@ import { runTest } from "../../app/labs/run-test";
 import { testSubmission } from "../../app/labs/test-submission";
 import { solutionOf } from "../../app/lessons/format/lab";
 import { resultLabOf, withVerdicts } from "../../app/lessons/results/lab-record";
-import { soakUnless } from "../harness/soak";
 import { loadLab, messageOf } from "./lab-suite";
 import { labWith, object, workload, yaml } from "./submission-fixtures";
 
@@ -100,8 +99,8 @@ const CASES: Readonly<Record<string, readonly [files: string, test: string, mess
   ],
 };
 
-for (const [index, [name, [files, test, message]]] of Object.entries(CASES).entries())
-  it(`decides on ${name}`, soakUnless(index < 6), async () => {
+for (const [name, [files, test, message]] of Object.entries(CASES))
+  it(`decides on ${name}`, async () => {
     expect(await messageOf(labWith(test), "task", files)).toMatch(message);
   });
 

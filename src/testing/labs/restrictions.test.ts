@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
 import { solutionOf } from "../../app/lessons/format/lab";
-import { soakUnless } from "../harness/soak";
 import { loadLab, messageOf } from "./lab-suite";
 import { configMap, labWith, object, yaml } from "./submission-fixtures";
 
@@ -64,8 +63,8 @@ const CASES: Readonly<
   "a missing workload": ["db accepts only client", from(CLIENT), "needs a ready pod of db"],
 };
 
-for (const [index, [name, [restriction, files, message]]] of Object.entries(CASES).entries())
-  it(`decides on ${name}`, soakUnless(index < 4), async () => {
+for (const [name, [restriction, files, message]] of Object.entries(CASES))
+  it(`decides on ${name}`, async () => {
     expect(await messageOf(labWith(`- Nobody else \`${restriction}\``), "task", files)).toMatch(message);
   });
 

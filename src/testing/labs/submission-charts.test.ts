@@ -10,7 +10,6 @@ import { historyOf } from "../../cluster/history/saved-session";
 import { Cluster } from "../../engine/lazy/whole";
 import { assert } from "../../shared/assert";
 import type { ManifestFile } from "../../shared/contracts/manifests";
-import { soakUnless } from "../harness/soak";
 import { messageOf } from "./lab-suite";
 import {
   adminJob,
@@ -49,12 +48,9 @@ const hook = (event: string, described: object, metadata: object, annotations: o
 const job = (container: object): object =>
   object("batch/v1", "Job", "job", { spec: jobSpec(container, { backoffLimit: 0 }) });
 
-/** CI runs the first `sampleSize` cases. */
-function itGives(sampleSize: number, cases: Cases): void {
-  for (const [index, [name, [texts, message, test = `${INSTALL}\n${RUNS}`]]] of Object.entries(
-    cases,
-  ).entries())
-    it(`decides on ${name}`, soakUnless(index < sampleSize), async () => {
+function itGives(cases: Cases): void {
+  for (const [name, [texts, message, test = `${INSTALL}\n${RUNS}`]] of Object.entries(cases))
+    it(`decides on ${name}`, async () => {
       expect(await messageOf(chartLab(test), "task", filesOf(texts))).toMatch(message);
     });
 }
@@ -65,7 +61,7 @@ describe("files", () => {
     name,
     `\uFEFF${text.replaceAll("\n", "\r\n")}`,
   ]);
-  itGives(6, {
+  itGives({
     "no Chart.yaml": [{ "templates/a.yaml": TEMPLATE }, "there is no Chart.yaml. Add one"],
     "a misspelled Chart.yaml": [{ "a/chart.yml": CHART }, "Rename a/chart.yml"],
     "a second chart": [
@@ -115,7 +111,7 @@ describe("the guard", () => {
   const provided = "which is provided and must stay as it is";
   const web = workload("Deployment", "web", 1);
   const crd = object("apiextensions.k8s.io/v1", "CustomResourceDefinition", "hats.example.com");
-  itGives(3, {
+  itGives({
     "a hook that replaces a provided object": [
       chart(hook("pre-install", web, { name: "web" })),
       `templates/a.yaml, line 2: This changes Deployment web, ${provided}`,
@@ -192,7 +188,7 @@ describe("the guard", () => {
 describe("the size after reading", () => {
   const tooLarge = "is too large once it is read";
   const aliases = (text: string): string => `a: &a ${text}\nb: [${"*a,".repeat(90)}]\n`;
-  itGives(2, {
+  itGives({
     "aliases in the values": [
       { ...chart(TEMPLATE, "x/"), "x/values.yaml": aliases("x".repeat(100_000)) },
       `x/values.yaml ${tooLarge}`,
@@ -210,7 +206,7 @@ describe("the size after reading", () => {
 
 describe("the template's line", () => {
   const helpers = '{{ define "loop" }}\n{{ include "loop" . }}\n{{ end }}';
-  itGives(1, {
+  itGives({
     "an unknown field after a loop": [
       chart(`{{ range until 9 }}\n# {{ . }}\n{{ end }}\n${TEMPLATE.replace("\ndata:", "\ndate:")}`, "x/"),
       /x\/templates\/a.yaml, line 8: .*date/,

@@ -10,7 +10,6 @@ import { historyOf } from "../../cluster/history/saved-session";
 import { Cluster } from "../../engine/lazy/whole";
 import { SOURCE_FOLDER } from "../../shared/contracts/controller";
 import type { ManifestFile } from "../../shared/contracts/manifests";
-import { soakUnless } from "../harness/soak";
 import { messageOf } from "./lab-suite";
 import {
   ADMIN_RIGHTS,
@@ -40,10 +39,9 @@ const files = (byName: Readonly<Record<string, string>>): readonly ManifestFile[
 const MINE = yaml(configMap("mine"));
 const PASSES = /^$/;
 
-/** CI runs the first `sampleSize` cases. */
-function itGives(sampleSize: number, cases: Cases): void {
-  for (const [index, [name, [submission, message, test = RUNS]]] of Object.entries(cases).entries())
-    it(`decides on ${name}`, soakUnless(index < sampleSize), async () => {
+function itGives(cases: Cases): void {
+  for (const [name, [submission, message, test = RUNS]] of Object.entries(cases))
+    it(`decides on ${name}`, async () => {
       expect(await messageOf(labWith(test), "task", submission)).toMatch(message);
     });
 }
@@ -97,7 +95,7 @@ describe("files", () => {
     (_, i) => `k${i}: &k${i} [${(i ? `*k${i - 1},` : "x,").repeat(9)}]`,
   );
 
-  itGives(12, {
+  itGives({
     "definitions after their users, in any form": [
       backwards,
       PASSES,
@@ -190,7 +188,7 @@ it("passes with harmless extras, and names each", async () => {
 
 describe("rejections", () => {
   const restricted = { name: "safe", labels: { "pod-security.kubernetes.io/enforce": "restricted" } };
-  itGives(4, {
+  itGives({
     "a missing separator, before the errors that follow from it": [
       `${MINE}${yaml(pod("a"))}`,
       /^mine\.yaml, line 7: A second object begins here/,
@@ -230,7 +228,7 @@ describe("provided objects", () => {
   const secret = (password: string): object => object("v1", "Secret", "login", { stringData: { password } });
   const probe = { exec: { command: ["kubectl", "delete", "secret", "login"] }, initialDelaySeconds: 2 };
 
-  itGives(7, {
+  itGives({
     "a change": [
       web({}, 2),
       /^mine\.yaml, line 6: This changes spec\.replicas of Deployment web, which is provided/,
@@ -358,7 +356,7 @@ describe("programs", () => {
     expect(check).not.toHaveBeenCalled();
   });
 
-  itGives(2, {
+  itGives({
     "an image without a model": [
       image("caddy:2"),
       /^This task cannot be tested\. mine\.yaml, line 17: The image caddy:2 is not available/,

@@ -17,7 +17,7 @@ import { changesOf, verdictOf } from "./changes";
 
 const SEED = "1";
 /** CI runs one change in this many. */
-const SAMPLE = 16;
+const SAMPLE = 32;
 
 const read = (name: string): object[] =>
   parseAllDocuments(readFileSync(new URL(`testdata/${name}.yaml`, import.meta.url), "utf8")).map((one) =>

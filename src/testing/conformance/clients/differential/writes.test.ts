@@ -18,8 +18,8 @@ import { SCRIPT_FILES } from "./script-files";
 import { FIXTURES } from "./fixtures";
 import { SCRIPTS } from "./writes";
 
-/** The longest scripts. In CI, other tests and the lessons use their commands. */
-const SOAK_SCRIPTS = new Set(["apply with other writers", "replace", "resize", "Deployment pod templates"]);
+/** The longest scripts. They repeat the commands of others on more data. */
+const SOAK_SCRIPTS = new Set(["apply with other writers", "Deployment pod templates"]);
 
 /** Virtual seconds for controllers to settle after each command. */
 const SETTLE = 5;
