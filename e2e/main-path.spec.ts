@@ -102,8 +102,13 @@ const TEACHING_STEPS: Record<string, Step> = {
     await user.until("kubarium.ready.then(() => kubarium.settled()).then(() => true)");
     await runCommand(user, driver, "kubectl scale deploy web --replicas 4");
     await user.see("[data-caption]", "from 3 to 4");
-    await user.until("kubarium.runUntil(kubarium.scene().time + 15e6).then(() => true)");
     await user.click(".transport button", "Terminal");
+    // A clicker's presses save the captions' reading time.
+    await user.until(`(() => {
+      if (document.querySelector("[data-caption]").textContent.includes("4 of 4 ready")) return true;
+      document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true }));
+      return false;
+    })()`);
   },
   async exports(user, driver) {
     await user.click("[data-menu=share]");

@@ -5,6 +5,7 @@ import { chooseFromMenu } from "./fixtures/menu";
 import { open, runFor } from "./fixtures/page";
 import { replayInNode } from "./fixtures/replay";
 import { manifestOf, moduleWith, SOURCE } from "./fixtures/controller";
+import { test as testInTab } from "./fixtures/tab";
 import { test } from "./fixtures/unpainted";
 
 const question = (page: Page): Locator => page.getByRole("dialog", { name: "Run this controller's code?" });
@@ -66,57 +67,62 @@ test("fetches QuickJS on first use, retries a failed download, and keeps Node's 
   expect(await replayInNode(history)).toBe(history.hash);
 });
 
-test("asks for consent to run a link's code, stays paused if refused, and continues on Play", async ({
-  page,
-}) => {
-  await deploy(page);
-  await expectCodeToRun(page);
-  await runFor(page, 1);
-  const saved = await historyOf(page);
-  const link = await page.evaluate(() => window.kubarium.link());
-  await page.evaluate((url) => window.kubarium.open(url), link);
+testInTab(
+  "asks for consent to run a link's code, stays paused if refused, and continues on Play",
+  async ({ page }) => {
+    await deploy(page);
+    await expectCodeToRun(page);
+    await runFor(page, 1);
+    const saved = await historyOf(page);
+    const link = await page.evaluate(() => window.kubarium.link());
+    await page.evaluate((url) => window.kubarium.open(url), link);
 
-  await page.goto(link);
-  await expect(question(page)).toContainText("<b>not markup</b>");
-  await click(page, "Stay paused");
-  const held = await historyOf(page);
-  expect(held.time).toBeLessThan(saved.time);
-  await click(page, /^Play/);
-  await click(page, "Stay paused");
-  expect(await historyOf(page)).toEqual(held);
-  await click(page, /^Play/);
-  await click(page, "Run the code");
-  expect((await historyOf(page)).history.entries).toEqual(saved.history.entries);
+    await page.goto(link);
+    await expect(question(page)).toContainText("<b>not markup</b>");
+    await click(page, "Stay paused");
+    const held = await historyOf(page);
+    expect(held.time).toBeLessThan(saved.time);
+    await click(page, /^Play/);
+    await click(page, "Stay paused");
+    expect(await historyOf(page)).toEqual(held);
+    await click(page, /^Play/);
+    await click(page, "Run the code");
+    expect((await historyOf(page)).history.entries).toEqual(saved.history.entries);
 
-  await page.goto("about:blank");
-  await page.goto(link);
-  await click(page, "Run the code");
-  await page.evaluate(() => window.kubarium.ready);
-  expect((await historyOf(page)).hash).toBe(saved.hash);
-});
+    await page.goto("about:blank");
+    await page.goto(link);
+    await click(page, "Run the code");
+    await page.evaluate(() => window.kubarium.ready);
+    expect((await historyOf(page)).hash).toBe(saved.hash);
+  },
+);
 
-test("asks for consent to run a dropped manifest's code in steps, API requests and scenarios", async ({
-  page,
-}) => {
-  await runFor(page, 1);
-  await drop(page, "c.yaml", manifestOf(SOURCE));
-  await expect(page.getByText(/pod\/code-\d+ created/).first()).toBeVisible();
-  for (const advance of [() => runFor(page, 15), () => page.evaluate(() => window.kubarium.step("event"))])
-    await Promise.all([expect(advance()).rejects.toThrow("not allowed to run"), click(page, "Stay paused")]);
+testInTab(
+  "asks for consent to run a dropped manifest's code in steps, API requests and scenarios",
+  async ({ page }) => {
+    await runFor(page, 1);
+    await drop(page, "c.yaml", manifestOf(SOURCE));
+    await expect(page.getByText(/pod\/code-\d+ created/).first()).toBeVisible();
+    for (const advance of [() => runFor(page, 15), () => page.evaluate(() => window.kubarium.step("event"))])
+      await Promise.all([
+        expect(advance()).rejects.toThrow("not allowed to run"),
+        click(page, "Stay paused"),
+      ]);
 
-  await chooseFromMenu(page, "cluster", "What if…");
-  await expect(question(page)).toBeVisible();
-  await click(page, "Stay paused");
+    await chooseFromMenu(page, "cluster", "What if…");
+    await expect(question(page)).toBeVisible();
+    await click(page, "Stay paused");
 
-  const before = await historyOf(page);
-  const response = page.evaluate(() => window.kubarium.request({ method: "GET", path: "/version" }));
-  await click(page, "Run the code");
-  expect((await response).status).toBe(200);
-  expect((await historyOf(page)).history.entries).toHaveLength(before.history.entries.length + 1);
-  await expectCodeToRun(page);
-});
+    const before = await historyOf(page);
+    const response = page.evaluate(() => window.kubarium.request({ method: "GET", path: "/version" }));
+    await click(page, "Run the code");
+    expect((await response).status).toBe(200);
+    expect((await historyOf(page)).history.entries).toHaveLength(before.history.entries.length + 1);
+    await expectCodeToRun(page);
+  },
+);
 
-test("asks for consent to run code in the cluster of a lesson file", async ({ page }) => {
+testInTab("asks for consent to run code in the cluster of a lesson file", async ({ page }) => {
   await runFor(page, 1);
   const header = "---\nformat: 1\ntitle: Mine\nminutes: 1\ncluster: { masters: 1, workers: 1 }\n---\n";
   await drop(page, "mine.md", `${header}## One\nLook.\n`);
