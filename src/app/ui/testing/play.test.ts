@@ -155,14 +155,13 @@ async function play({ entry, withMistakes }: { entry: LessonEntry; withMistakes:
 }
 
 // Undoing mistakes boots a cluster for each step. CI makes them in every 30th lesson, and plays the others without.
-for (const [at, entry] of allLessons().entries()) {
-  const isSample = at % 30 === 0;
-  if (!isSample)
-    it(`${entry.id} is solved by Show me, and not by waiting`, () => play({ entry, withMistakes: false }));
-  it(`${entry.id} is solved by Show me after mistakes, and not by waiting`, soakUnless(isSample), () =>
-    play({ entry, withMistakes: true }),
-  );
-}
+const OTHERS = allLessons().filter((_, at) => at % 30 !== 0);
+const casesOf = (entries: readonly LessonEntry[], withMistakes: boolean) =>
+  entries.map((entry) => ({ id: entry.id, entry, withMistakes }));
+
+for (const [at, one] of casesOf(allLessons(), true).entries())
+  it.each([one])("$id is solved by Show me after mistakes", soakUnless(at % 30 === 0), play);
+it.each(casesOf(OTHERS, false))("$id is solved by Show me, and not by waiting", play);
 
 it("solves the lesson template", async () => {
   const own = parseCustomLesson("template.md", template);
