@@ -211,6 +211,8 @@ function revealTask(task: HTMLElement): () => void {
 
 /** The number of characters up to which the first paragraph of a task gets the larger of two sizes. */
 const SHORT_TASK = 60;
+/** A projected task with more characters is set more tightly, so that it fits without scrolling. */
+const LONG_TASK = 200;
 
 function TaskText({ text }: { readonly text: string }): ReactNode {
   const [lead = ""] = text.split("\n\n", 1);
@@ -218,6 +220,8 @@ function TaskText({ text }: { readonly text: string }): ReactNode {
     <div
       className={clsx(
         "grid grid-cols-1 gap-[0.4em] *:mt-0",
+        text.length > LONG_TASK &&
+          "present:gap-[0.15em] present:[&_p]:leading-tight present:[&_p:first-child]:text-larger",
         "[&_p:first-child]:leading-tight [&_p:first-child]:font-semibold",
         lead.length <= SHORT_TASK
           ? "[&_p:first-child]:text-largest phone:[&_p:first-child]:text-larger"
