@@ -48,6 +48,14 @@ it("releases, breaks, rolls back and autoscales, and fails requests only without
   const { failures = 0 } = currentScene()!.traffic;
   expect(labels()).toEqual(["Release 2.0", "Release a broken version", "Autoscale"]);
   expect(labels(10)).toEqual(["Release 2.0"]);
+  // The notes give way to the first button. A bar without room for it has only the menu, or nothing.
+  const counts = (room: number): number[] =>
+    Object.values(fitButtons(workload(), buttons(), 0, room)).map(({ length }) => length);
+  expect([10, 3, 1].map(counts)).toEqual([
+    [1, 2],
+    [0, 3],
+    [0, 0],
+  ]);
 
   expect(await press("release")).toBe("kubectl set image deployment/web web=kubarium/web:2.0");
   expect(labels().slice(0, 3)).toEqual(["Remove preStop", "Roll back to 1.0", "Release 3.0"]);

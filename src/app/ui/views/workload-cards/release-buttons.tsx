@@ -15,13 +15,15 @@ export interface ReleaseButtonsProps {
   readonly workload: WorkloadView;
   /** The width that they may take, in em. */
   readonly width: number;
+  /** The width that there is, if the notes give way. */
+  readonly room?: number;
 }
 
-export function ReleaseButtons({ workload, width }: ReleaseButtonsProps): ReactNode {
+export function ReleaseButtons({ workload, width, room }: ReleaseButtonsProps): ReactNode {
   const entity = { kind: "workload", id: workload.id } as const;
   const context = contextOf(entity);
   const buttons = releaseButtonsOf(workload, context).filter(({ action }) => isEnabled(action, context));
-  const { shown, folded } = fitButtons(workload, buttons, width);
+  const { shown, folded } = fitButtons(workload, buttons, width, room);
   const isRolling = workload.rolling && workload.rollback !== undefined;
   return (
     <div className="release-buttons" role="group" aria-label={text.release.group(workload.name)}>

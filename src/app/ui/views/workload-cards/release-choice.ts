@@ -65,14 +65,19 @@ function prioritiesOf({ rolling, rollback, autoscaler }: WorkloadView): readonly
   ];
 }
 
-/** Shortens labels before it folds a button. The first by priority always shows. @param width in em */
+/**
+ * Shortens labels before it folds a button. The first by priority, or else the menu, may exceed `width` up to `room`.
+ * Both are in em.
+ */
 export function fitButtons(
   workload: WorkloadView,
   buttons: readonly ReleaseButton[],
   width: number,
+  room = Infinity,
 ): { readonly shown: readonly ShownButton[]; readonly folded: readonly ReleaseButton[] } {
   const ranked = prioritiesOf(workload).flatMap((id) => buttons.find((one) => one.id === id) ?? []);
   let shown: ShownButton[] = [];
+  let needed = 0;
   for (let count = ranked.length; count > 0; count--) {
     const kept = buttons.filter((one) => ranked.slice(0, count).includes(one));
     const menu = count < buttons.length ? WIDTH.menu : 0;
@@ -83,9 +88,10 @@ export function fitButtons(
         label: one.labels.at(shortened.includes(one.id) ? -1 : 0) ?? "",
       }));
       const widths = shown.map(({ label, isPressed }) => widthOf(label) + (isPressed ? WIDTH.check : 0));
-      if (widths.reduce((sum, one) => sum + one + WIDTH.button, menu) <= width)
-        return { shown, folded: buttons.filter((one) => !kept.includes(one)) };
+      needed = widths.reduce((sum, one) => sum + one + WIDTH.button, menu);
+      if (needed <= width) return { shown, folded: buttons.filter((one) => !kept.includes(one)) };
     }
   }
+  if (needed > room) return { shown: [], folded: room < WIDTH.menu ? [] : buttons };
   return { shown, folded: buttons.filter(({ id }) => id !== shown[0]?.id) };
 }
