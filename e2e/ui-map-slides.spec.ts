@@ -75,7 +75,7 @@ const DECK = [
   "```steps\n- start\n  Three pods run.\n- pods-created\n```",
 ].join("\n\n");
 
-test("a phone numbers the watch and the writes of a step, and they cross no text", async ({ page }) => {
+test("a phone draws the watch and the writes of a step, and they cross no text", async ({ page }) => {
   await presentDeck(page, DECK);
   await page.keyboard.press("PageDown");
   for (const size of [
@@ -83,7 +83,9 @@ test("a phone numbers the watch and the writes of a step, and they cross no text
     { width: 844, height: 390 },
   ]) {
     await page.setViewportSize(size);
-    await expect(page.locator(".framed-map .arrow-number")).toHaveText(["1", "2", "3"]);
+    await expect(page.locator(".framed-map [data-arrow=watch]")).toHaveCount(1);
+    await expect(page.locator(".framed-map [data-arrow=request]")).toHaveCount(2);
+    await expect(page.locator(".framed-map .phone-note .token")).toHaveText("new Pod");
     await expect.poll(() => page.evaluate(findCoveredText)).toEqual([]);
   }
 });
