@@ -134,7 +134,7 @@ for (const { width, height, query } of SCREENS)
   for (const { name, address, files } of COLUMNS)
     test(
       `no panel covers another's controls beside ${name} at ${width}×${height}`,
-      soakUnless(files !== undefined && width === 1366),
+      soakUnless(files !== undefined && width === 1280),
       async ({ page }) => {
         test.slow();
         await page.setViewportSize({ width, height });
@@ -160,13 +160,24 @@ test("a phone shows the browser or a panel, whichever was opened last", async ({
   await expect(page.locator(browser.shows)).toBeVisible();
 });
 
-test("a view that is chosen replaces the browser in a narrow window", async ({ page }) => {
+test("What if and the browser replace each other in a narrow window, and leave a note in reach", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, "/?files");
-  for (const { open: show, shows } of [PANELS["browser"]!, PANELS["whatIf"]!]) {
+  await runFor(page, 2);
+  const [browser, whatIf] = [PANELS["browser"]!, PANELS["whatIf"]!];
+  for (const { open: show, shows } of [browser, whatIf]) {
     await show(page);
     await expect(page.locator(shows)).toBeVisible();
   }
+  await browser.open(page);
+  await expect(page.locator(whatIf.shows)).toBeHidden();
+  await browser.close(page);
+  await page.evaluate(() => window.kubarium.goTo(window.kubarium.scene().time - 1e6));
+  await expect(page.locator(whatIf.shows)).toBeVisible();
+  await click("[data-past] button")(page);
+  await expect(page.locator("[data-past]")).toHaveCount(0);
 });
 
 test("the hit test reports a covered control", async ({ page }) => {
