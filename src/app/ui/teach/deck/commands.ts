@@ -31,7 +31,7 @@ import { finishFlight } from "../../core/scene/flight";
 import { hasSteps, withoutSteps, type DeckMoment } from "./kept-slide";
 import { captureWithSteps, displayedAction } from "./moment-with-steps";
 import { outlineOf } from "./outline";
-import { addMoment, addThumbnail, replaceMoment, type KeptPlace } from "./own-decks";
+import { addMoment, replaceMoment } from "./own-decks";
 import { presentDeck, showMomentAt } from "./presentation";
 import { usePresentation } from "./presentation-store";
 import { loadMoment, momentsOf } from "./slide-moments";
@@ -52,7 +52,7 @@ const actionTitle = (): string =>
 /** Stores the displayed moment first, and its picture, which takes longer, afterwards. */
 async function capture(
   content: Promise<Moment | undefined>,
-  store: (moment: DeckMoment) => Promise<KeptPlace | undefined>,
+  store: (moment: DeckMoment, picture: Promise<string>) => Promise<void>,
 ): Promise<void> {
   finishFlight();
   const picture = captureThumbnail();
@@ -61,15 +61,16 @@ async function capture(
   const [moment, { session, time, view }] = await Promise.all([content, captureMoment()]);
   if (!moment) throw new Error(deckMessages().errors.noAction);
   const still = moment.plays && { session, time, view, outline };
-  const place = await store({ ...moment, id: "", still, thumbnail: "", outline: still ? "" : outline });
-  void picture.then((thumbnail) => place && addThumbnail(place, thumbnail));
+  await store({ ...moment, id: "", still, thumbnail: "", outline: still ? "" : outline }, picture);
 }
 
 const keep = (
   title = defaultTitle(),
   content: Promise<Moment | undefined> = captureMoment(),
 ): Promise<void> =>
-  capture(content, (moment) => addMoment({ ...moment, title: title.slice(0, DECK_LIMITS.title) }));
+  capture(content, (moment, picture) =>
+    addMoment({ ...moment, title: title.slice(0, DECK_LIMITS.title) }, picture),
+  );
 
 const keepWithSteps = (title = actionTitle()): Promise<void> => keep(title, captureWithSteps());
 
@@ -96,8 +97,8 @@ async function replacementOf(moment: DeckMoment): Promise<Moment> {
 /** Keeps the slide's position, title, opening words, question and notes. */
 export async function replaceWithDisplayed(deckId: string, slide: DeckSlide): Promise<void> {
   const old = await loadMoment(slide);
-  await capture(replacementOf(old), (moment) =>
-    replaceMoment(deckId, slide.id, { ...old, plays: undefined, ...moment }),
+  await capture(replacementOf(old), (moment, picture) =>
+    replaceMoment(deckId, slide.id, { ...old, plays: undefined, ...moment }, picture),
   );
 }
 

@@ -100,18 +100,57 @@ describe("personal decks", () => {
   it("undo deletions and a replacement in reverse order, with the thumbnail", async () => {
     const tab = await tabWith("a");
     const question = { text: "Why?", answers: ["x", "y"], right: 0 };
-    const place = await tab.addMoment({ ...momentNamed("k"), question });
-    await tab.addThumbnail(place, "old");
+    await tab.addMoment({ ...momentNamed("k"), question }, Promise.resolve("old"));
     const before = tab.storedDeck("own");
-    await tab.replaceMoment("own", tab.slideId(1), momentNamed("", 9));
+    const slow = Promise.withResolvers<string>();
+    await tab.replaceMoment("own", tab.slideId(1), momentNamed("", 9), slow.promise);
     await tab.deleteSlide("own", tab.slideId(0));
     expect(await tab.momentsOf(tab.listedDeck())).toMatchObject([
       { title: "k", time: 9, question, thumbnail: "" },
     ]);
     await tab.undoEdit();
     await tab.undoEdit();
-    await tab.addThumbnail(place, "too slow");
+    slow.resolve("too slow");
+    await slow.promise;
     expect((await openTab()).storedDeck("own")).toEqual(before);
+  });
+
+  it.each<[string, string, (tab: Tab, finishPicture: () => void) => Promise<void>]>([
+    [
+      "its steps are being removed",
+      "first",
+      async (tab, finishPicture) => {
+        const replaced = tab.replaceMoment("own", tab.slideId(0), momentNamed("k", 9));
+        finishPicture();
+        await replaced;
+      },
+    ],
+    [
+      "it is deleted, before an undo",
+      "first",
+      async (tab, finishPicture) => {
+        await tab.deleteSlide("own", tab.slideId(0));
+        finishPicture();
+        await tab.loadDeck();
+        await tab.undoEdit();
+      },
+    ],
+    [
+      "its replacement's is being drawn",
+      "second",
+      async (tab, finishPicture) => {
+        const second = Promise.withResolvers<string>();
+        await tab.replaceMoment("own", tab.slideId(0), momentNamed("k", 9), second.promise);
+        finishPicture();
+        second.resolve("second");
+      },
+    ],
+  ])("give a slide the right thumbnail if one arrives while %s", async (_, thumbnail, edit) => {
+    const tab = await openTab();
+    const first = Promise.withResolvers<string>();
+    await tab.addMoment(momentNamed("k"), first.promise);
+    await edit(tab, () => first.resolve("first"));
+    expect((await openTab()).listedDeck().slides).toMatchObject([{ thumbnail }]);
   });
 
   it("name a lecture's copy and a pasted deck unlike all others", async () => {

@@ -65,8 +65,32 @@ export const editDeck = (id: string, edit: (text: string) => string): Promise<vo
 const unusedId = (preferred: string): string =>
   storedDeck(preferred) ? `own-${crypto.getRandomValues(new Uint32Array(2)).join("-")}` : preferred;
 
+/** The thumbnails of this visit, by `attachmentKey`. A slide can be edited while its own is still being drawn. */
+const pictures = new Map<string, Promise<string>>();
+
+function expectPicture({ attachments }: DeckContent, picture: Promise<string> | undefined): void {
+  if (picture) for (const key of Object.keys(attachments)) pictures.set(key, picture);
+}
+
+async function addThumbnail(deckId: string, key: string): Promise<void> {
+  const thumbnail = await pictures.get(key);
+  const deck = storedDeck(deckId);
+  const attachment = deck?.attachments[key];
+  if (!deck || !thumbnail || attachment?.thumbnail !== "") return;
+  await storeDeck(deckId, {
+    ...deck,
+    attachments: { ...deck.attachments, [key]: { ...attachment, thumbnail } },
+  });
+}
+
+/** Stores a deck at once, and each missing thumbnail as soon as it is drawn. */
+function storeWithPictures(id: string, deck: StoredDeck): Promise<void> {
+  for (const key of Object.keys(deck.attachments)) void addThumbnail(id, key);
+  return storeDeck(id, deck);
+}
+
 function addDeck(deck: StoredDeck, id = unusedId(OWN_DECK.id)): Promise<void> {
-  const stored = storeDeck(id, deck);
+  const stored = storeWithPictures(id, deck);
   listDeck(id);
   return stored;
 }
@@ -148,30 +172,11 @@ export function addSlide(id: string, { text, attachments }: DeckContent, index?:
   );
 }
 
-export interface KeptPlace {
-  readonly deckId: string;
-  readonly slideId: string;
-}
-
-export async function addMoment(moment: DeckMoment): Promise<KeptPlace> {
+export async function addMoment(moment: DeckMoment, picture?: Promise<string>): Promise<void> {
   const content = await sectionsOf([moment]);
   await loadDeck();
-  const deckId = currentOwnId();
-  const stored = addSlide(deckId, content);
-  const slideId = deckOf(deckId).slides.at(-1)?.id ?? "";
-  await stored;
-  return { deckId, slideId };
-}
-
-/** Keeps an existing picture, which an undo may have restored while this one was drawn. */
-export async function addThumbnail({ deckId, slideId }: KeptPlace, thumbnail: string): Promise<void> {
-  const deck = storedDeck(deckId);
-  const [key = "", attachment] = Object.entries(slideOf(deckId, slideId)?.content.attachments ?? {})[0] ?? [];
-  if (!deck || attachment?.thumbnail !== "" || thumbnail === "") return;
-  await storeDeck(deckId, {
-    ...deck,
-    attachments: { ...deck.attachments, [key]: { ...attachment, thumbnail } },
-  });
+  expectPicture(content, picture);
+  await addSlide(currentOwnId(), content);
 }
 
 const indexIn = (deckId: string, slideId: string): number =>
@@ -239,19 +244,22 @@ function replacePicture(deckId: string, slideId: string, by: DeckContent): Promi
   if (lost > 0 && !confirm(deckMessages().losesCaptions(slide.title, lost))) return undefined;
   const text = editSlides(deck.text, (slides) => slides.with(slide.index, replaced));
   const attachments = { ...deck.attachments, ...by.attachments };
-  return storeDeck(deckId, pruned({ ...deck, text, attachments }, slide.session));
+  return storeWithPictures(deckId, pruned({ ...deck, text, attachments }, slide.session));
 }
 
-/** Replaces a kept slide's session, view and steps. @returns undefined if nothing was replaced */
+/** Replaces a kept slide's session, view and steps. Without `picture`, it keeps the one that is being drawn. */
 export async function replaceMoment(
   deckId: string,
   slideId: string,
   by: DeckMoment,
-): Promise<KeptPlace | undefined> {
+  picture?: Promise<string>,
+): Promise<void> {
   const content = await sectionsOf([by]);
   const slide = slideOf(deckId, slideId);
-  const stored = slide && replacePicture(deckId, slideId, content);
-  if (!slide || !stored) return undefined;
+  if (!slide) return;
+  expectPicture(content, picture ?? pictures.get(attachmentKey(slide.session ?? "")));
+  const stored = replacePicture(deckId, slideId, content);
+  if (!stored) return;
   addUndoable({
     kind: "replaced",
     deckId,
@@ -259,5 +267,4 @@ export async function replaceMoment(
     undo: () => replacePicture(deckId, slideId, slide.content),
   });
   await stored;
-  return { deckId, slideId };
 }
