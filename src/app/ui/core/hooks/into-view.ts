@@ -31,3 +31,26 @@ export function revealAndKeepInView(element: HTMLElement | null): () => void {
   intoView(element);
   return keepInView(element);
 }
+
+/**
+ * Calls `reveal` now, and whenever late content moves the element or its column changes its height, until the reader
+ * uses the column.
+ */
+export function keepRevealed(element: Element, reveal: () => void): () => void {
+  const column = element.closest(".lesson-body");
+  if (!column) return () => undefined;
+  const sizes = new ResizeObserver(reveal);
+  const parts = new MutationObserver(reveal);
+  const inputs = new AbortController();
+  const stop = (): void => {
+    sizes.disconnect();
+    parts.disconnect();
+    inputs.abort();
+  };
+  reveal();
+  for (const box of [column, element]) sizes.observe(box);
+  parts.observe(column, { childList: true });
+  for (const type of ["pointerdown", "wheel", "click"])
+    column.addEventListener(type, stop, { passive: true, signal: inputs.signal });
+  return stop;
+}

@@ -8,13 +8,13 @@ import type { Step } from "../../../lessons/format/lesson";
 import { attempt } from "../../core/actions/requests";
 import { writeController } from "../../core/actions/write-controller";
 import { Button } from "../../core/components/button";
+import { keepRevealed, scrollColumnToTop } from "../../core/hooks/into-view";
 import { useWorkFlags } from "../../core/hooks/use-work-flags";
 import { useUi } from "../../core/settings/ui-store";
 import { PanelFoot } from "../panel/panel";
 import { FootNote, MainButton, Notice, Progress, QuietButton, Section } from "../panel/parts";
 import { leadsToExercises } from "./controller-exercises";
 import { EvidenceBlocks, StepExcerpts, useIsExplained } from "./evidence/evidence-blocks";
-import { useEvidence } from "./evidence/show-evidence";
 import { FollowUpQuestion } from "./follow-up";
 import { HOMEWORK, type LessonEntry } from "./lesson-registry";
 import { LessonText } from "./lesson-text";
@@ -189,6 +189,14 @@ function revealOnPhone(why: Element | null | undefined): void {
   if (hidden > 0) body.scrollBy(0, hidden);
 }
 
+function revealExplanation(result: HTMLElement): void {
+  scrollColumnToTop(result);
+  // If not everything fits, the marked answers stay visible.
+  for (const part of ["[data-why]", ".lesson-answered ul"])
+    result.querySelector(part)?.scrollIntoView({ block: "nearest" });
+  revealOnPhone(result.querySelector("[data-why]"));
+}
+
 /** On a phone, the label repeats the verdict, since the marked answers may have scrolled away. */
 function WhyLabel({ step, state }: StepProps): ReactNode {
   const { why, marks } = lessonMessages();
@@ -214,16 +222,8 @@ function Result({ step, state }: StepProps): ReactNode {
   const result = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => flags(result.current), [flags]);
   useEffect(() => {
-    const reveal = (): void => {
-      result.current?.closest(".lesson-body")?.scrollTo({ top: 0 });
-      // If not everything fits, the marked answers stay visible.
-      for (const part of ["[data-why]", ".lesson-answered ul"])
-        result.current?.querySelector(part)?.scrollIntoView({ block: "nearest" });
-      revealOnPhone(result.current?.querySelector("[data-why]"));
-    };
-    reveal();
-    // Slow evidence arrives after the explanation, and pushes it down.
-    return useEvidence.subscribe(({ shown }) => shown && requestAnimationFrame(reveal));
+    const element = result.current;
+    return element ? keepRevealed(element, () => revealExplanation(element)) : undefined;
   }, []);
   return (
     <div
