@@ -180,10 +180,12 @@ function Face(props: FaceProps): ReactNode {
     );
   // The icon repeats the state, so it gives way to a long word.
   const hasIcon = size ? wordWidth(word) + CARD.icon <= width : isGone || look !== "crash";
+  // It also gives way to the restart count, which would otherwise shorten the name.
+  const iconBeforeName = !(isReady && restarts > 0 && isFilled(pod, truth)) && icon;
   return (
     <>
       <span className="pod-head">
-        {level === "name" && (letter || icon)}
+        {level === "name" && (letter || iconBeforeName)}
         <Name className="podname" name={pod.shortName} />
         {restarts > 0 && !isGone && <Restarts count={restarts} />}
         {badge}
