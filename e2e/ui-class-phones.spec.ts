@@ -1,8 +1,9 @@
 /** Students on phones: voting by touch, a server restart, homework, and the terminal. */
 // Covers: app/class, app/ui/pages/student-page, app/ui/panels/terminal, app/ui/teach/classroom, app/ui/views/slide
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { freePorts } from "../.ci/free-port.mjs";
 import { startClassServer } from "./fixtures/class-server";
+import { test } from "./fixtures/device";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 
@@ -14,13 +15,12 @@ async function vote(phone: Page, index: number): Promise<void> {
   await phone.touchscreen.tap(x + width - 8, y + height / 2);
 }
 
-test("a vote survives a server restart, and nobody is disconnected in silence", async ({ browser, page }) => {
+test("a vote survives a server restart, and nobody is disconnected in silence", async ({ device, page }) => {
   const flags = ["--port", String(await freePorts(2))];
   let server = await startClassServer(...flags);
-  const phone = await browser.newPage(PHONE);
   try {
     await page.goto(server.teacher.replace("/#", "/?lecture&slide=9#"));
-    await phone.goto(server.address);
+    const phone = await device(server.address, PHONE);
     await vote(phone, 0);
     await page.getByRole("button", { name: "Show the answers (1)" }).waitFor();
 
@@ -41,17 +41,15 @@ test("a vote survives a server restart, and nobody is disconnected in silence", 
     await expect(phone.locator("[data-votes]")).toHaveText(["0 votes", "0 votes", "1 vote"]);
     expect(phone.workers()).toEqual([]);
   } finally {
-    await phone.close();
     await server.stop();
   }
 });
 
-test("a homework link opens its lesson, on the hosted copy once there is one", async ({ browser, page }) => {
+test("a homework link opens its lesson, on the hosted copy once there is one", async ({ device, page }) => {
   const server = await startClassServer();
-  const phone = await browser.newPage(PHONE);
   try {
     await page.goto(server.teacher.replace("/#", "/?lecture=workloads&slide=99#"));
-    await phone.goto(server.address);
+    const phone = await device(server.address, PHONE);
     const link = phone.locator(".slide-prose a").first();
     const [lesson] = await Promise.all([phone.waitForEvent("popup"), link.tap()]);
     await expect(lesson.locator(".lesson")).toBeVisible();
@@ -70,7 +68,6 @@ test("a homework link opens its lesson, on the hosted copy once there is one", a
     await expect(link).toHaveAttribute("href", /^https:\/\/example\.org\/kubarium\/\?lesson=/);
     await expect(page.locator(".slide-homework-code")).toHaveAttribute("href", /kubarium\/\?assign=[\w-]+,/);
   } finally {
-    await phone.close();
     await server.stop();
   }
 });

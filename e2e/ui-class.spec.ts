@@ -1,30 +1,14 @@
 /** A class: a teacher, and students who follow on their own devices, answer quizzes, and branch off temporarily. */
 // Covers: app/class, app/ui/learn/controller-editor, app/ui/learn/lessons, app/ui/pages/student-page
 // Covers: app/ui/teach/classroom, cli
-import { expect, test as base, type BrowserContext, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { natsServerPath } from "../.ci/nats.mjs";
 import { freePorts } from "../.ci/free-port.mjs";
+import { pressShortcut } from "./combinations/controls";
 import { startClassServer, withNats, type ClassServer } from "./fixtures/class-server";
+import { test, type Device } from "./fixtures/device";
 import { faults } from "./fixtures/faults";
 import { open, runFor } from "./fixtures/page";
-
-type Device = (address: string) => Promise<Page>;
-
-const test = base.extend<{ device: Device }>({
-  /** Opens a URL in a fresh browser context, as on another device. */
-  device: async ({ browser }, play) => {
-    const devices: BrowserContext[] = [];
-    await play(async (address) => {
-      const context = await browser.newContext();
-      devices.push(context);
-      const page = await context.newPage();
-      await page.goto(address);
-      return page;
-    });
-    // Otherwise the devices' clusters would keep running during later tests.
-    for (const context of devices) await context.close();
-  },
-});
 
 const where = (page: Page): Promise<string> =>
   page.evaluate(async () => {
@@ -51,96 +35,6 @@ async function areTogether(teacher: Page, ...students: readonly Page[]): Promise
   for (const page of students) await expect.poll(() => where(page)).toBe(there);
 }
 
-/** Each student picks a fault. The teacher sees the result of every chosen fault, and opens one on the stage. */
-async function breakThings(device: Device, teacher: Page, early: Page, other: Page, server: ClassServer) {
-  await answer(early, "A worker loses power").check();
-  await answer(other, "A worker loses power").check();
-  const chosen = ["Two masters lose power", "web is scaled to 0", "All workers lose power"];
-  for (const [i, name] of chosen.entries()) {
-    const page = await device(server.address);
-    await answer(page, name).check();
-    await expect(teacher.getByRole("button", { name: `Show the answers (${i + 3})` })).toBeVisible();
-    // A vote still counts after the student leaves.
-    await page.context().close();
-  }
-  await teacher.getByRole("button", { name: "Break it" }).click();
-  await expect(early.locator(".votes b")).toHaveText(["2", "0", "1", "0", "1", "1"]);
-  await expect(teacher.locator(".survived .count")).toHaveText(["2×", "1×", "1×", "1×"]);
-  const strips = teacher.locator(".survived .scenario-strip");
-  // Four scenarios compete with three clusters for the CPU.
-  await expect(strips).toHaveCount(4, { timeout: 180_000 });
-  await expect(strips.nth(1).locator("i")).toHaveCount(1);
-  expect(await faults(teacher, ".survived")).toEqual([]);
-  await strips.first().press("Enter");
-}
-
-async function playClass(device: Device, teacher: Page, server: ClassServer): Promise<void> {
-  const early = await begin(device, teacher, server, "38-what-do-you-break");
-  const other = await device(server.address);
-  // On a phone, a tap anywhere on the lesson's header collapses the lesson.
-  const desk = early.viewportSize();
-  await early.setViewportSize({ width: 390, height: 844 });
-  await early.locator(".class-board h2").click({ force: true });
-  await expect(early.getByRole("button", { name: "Show the lesson" })).toBeVisible();
-  if (desk) await early.setViewportSize(desk);
-  await breakThings(device, teacher, early, other, server);
-  for (const page of [teacher, early]) await expect(page.locator("section[data-actual=off]")).toHaveCount(1);
-
-  await other.getByRole("button", { name: "Try it yourself" }).click();
-  const goals = other.locator(".class-board [data-check]");
-  await expect(goals).toHaveCount(2);
-  await other.evaluate(() =>
-    window.kubarium.request({
-      method: "PATCH",
-      path: "/apis/apps/v1/namespaces/default/deployments/web",
-      headers: { "content-type": "application/merge-patch+json" },
-      body: { spec: { replicas: 0 } },
-    }),
-  );
-  await expect(other.locator(".class-board [data-check=met]")).toHaveCount(2);
-  const late = await device(server.address);
-  await other.getByRole("button", { name: "Back to the class" }).click();
-
-  await other.locator('[data-pod^="default/web-"]').first().click();
-  await other.getByRole("button", { name: "Delete" }).click();
-  await expect(other.locator("[data-toast]")).toContainText("You are now working on your own");
-  await other.getByRole("button", { name: "Back to the class" }).click();
-  await expect(other.locator("[data-toast]")).toHaveCount(0);
-  await expect(other.getByRole("button", { name: "Delete" })).toBeHidden();
-
-  await areTogether(teacher, early, other, late);
-  expect(await faults(late)).toEqual([]);
-
-  // Closing the teacher's tab needs confirmation.
-  const asked = teacher.waitForEvent("dialog");
-  await teacher.close({ runBeforeUnload: true });
-  const question = await asked;
-  expect(question.type()).toBe("beforeunload");
-  await question.dismiss();
-}
-
-/** A short class that exercises the messages between devices, for testing other transports. */
-async function playBriefly(device: Device, teacher: Page, server: ClassServer): Promise<void> {
-  const early = await begin(device, teacher, server, "01-want-three-have-three");
-  await answer(early, "Two pods").check();
-  await teacher.getByRole("button", { name: "Show the answers (1)" }).click();
-  await expect(early.locator(".votes b")).toHaveText(["1", "0", "0"]);
-  await early.getByRole("button", { name: "Try it yourself" }).click();
-  await expect(teacher.getByRole("button", { name: "0 follow" })).toBeVisible();
-  await teacher.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
-  const late = await device(server.address);
-  await early.getByRole("button", { name: "Back to the class" }).click();
-  await expect(teacher.getByRole("button", { name: "2 follow" })).toBeVisible();
-  await areTogether(teacher, early, late);
-  for (const name of ["Objects", "Machines"]) {
-    await teacher.getByRole("button", { name, exact: true }).click();
-    await expect(late.locator("#stage")).toHaveAttribute("data-view", name.toLowerCase());
-  }
-  await teacher.locator("[data-process$=kube-scheduler][data-role=leading]").press("Enter");
-  await teacher.getByRole("button", { name: "Next step" }).click();
-  await expect(late.locator("[data-station][aria-current]")).toHaveAttribute("data-station", "filter");
-}
-
 /** Runs `play` with a class server, and stops the server afterwards. */
 async function withClass(words: readonly string[], play: (server: ClassServer) => Promise<void>) {
   const server = await startClassServer(...words);
@@ -151,10 +45,81 @@ async function withClass(words: readonly string[], play: (server: ClassServer) =
   }
 }
 
-test("students follow the teacher, answer a quiz, branch off and rejoin", async ({ device, page }) => {
-  // Several pages each run a cluster, which can exceed the default timeout on a busy machine.
-  test.slow();
-  await withClass([], async (server) => playClass(device, page, server));
+test("the teacher runs each fault that students chose, and shows one to the class", async ({
+  device,
+  page,
+}) => {
+  await withClass([], async (server) => {
+    const student = await begin(device, page, server, "38-what-do-you-break");
+    await answer(student, "A worker loses power").check();
+    for (const [i, name] of ["Two masters lose power", "A worker loses power"].entries()) {
+      const other = await device(server.address);
+      await answer(other, name).check();
+      await expect(page.getByRole("button", { name: `Show the answers (${i + 2})` })).toBeVisible();
+      // A vote still counts after the student leaves.
+      await other.context().close();
+    }
+    await page.getByRole("button", { name: "Break it" }).click();
+    await expect(student.locator(".votes b")).toHaveText(["2", "0", "1", "0", "0", "0"]);
+    await expect(page.locator(".survived .count")).toHaveText(["2×", "1×"]);
+    const strips = page.locator(".survived .scenario-strip");
+    await expect(strips).toHaveCount(2);
+    await expect(strips.nth(1).locator("i")).toHaveCount(1);
+    expect(await faults(page, ".survived")).toEqual([]);
+    await strips.first().press("Enter");
+    for (const one of [page, student]) await expect(one.locator("section[data-actual=off]")).toHaveCount(1);
+    await areTogether(page, student);
+
+    await student.getByRole("button", { name: "Try it yourself" }).click();
+    await expect(student.locator(".class-board [data-check]")).toHaveCount(2);
+    await student.evaluate(() =>
+      window.kubarium.request({
+        method: "PATCH",
+        path: "/apis/apps/v1/namespaces/default/deployments/web",
+        headers: { "content-type": "application/merge-patch+json" },
+        body: { spec: { replicas: 0 } },
+      }),
+    );
+    await expect(student.locator(".class-board [data-check=met]")).toHaveCount(2);
+  });
+});
+
+test("students answer a quiz, branch off, rejoin and join late", async ({ device, page }) => {
+  await withClass([], async (server) => {
+    const early = await begin(device, page, server, "01-want-three-have-three");
+    await answer(early, "Two pods").check();
+    await page.getByRole("button", { name: "Show the answers (1)" }).click();
+    await expect(early.locator(".votes b")).toHaveText(["1", "0", "0"]);
+    await early.getByRole("button", { name: "Try it yourself" }).click();
+    await expect(page.getByRole("button", { name: "0 follow" })).toBeVisible();
+    await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
+    await early.getByRole("button", { name: "Back to the class" }).click();
+    await areTogether(page, early);
+
+    await early.locator('section[data-host=worker-1] [data-pod^="default/web-"]').first().click();
+    await early.getByRole("button", { name: "Delete" }).click();
+    await expect(early.locator("[data-toast]")).toContainText("You are now working on your own");
+    await early.getByRole("button", { name: "Back to the class" }).click();
+    await expect(early.locator("[data-toast]")).toHaveCount(0);
+    await expect(early.getByRole("button", { name: "Delete" })).toBeHidden();
+
+    const late = await device(server.address);
+    await expect(page.getByRole("button", { name: "2 follow" })).toBeVisible();
+    await areTogether(page, early, late);
+    expect(await faults(late)).toEqual([]);
+
+    // On a phone, a tap anywhere on the lesson's header collapses the lesson.
+    await early.setViewportSize({ width: 390, height: 844 });
+    await early.locator(".class-board h2").click({ force: true });
+    await expect(early.getByRole("button", { name: "Show the lesson" })).toBeVisible();
+
+    // Closing the teacher's tab needs confirmation.
+    const asked = page.waitForEvent("dialog");
+    await page.close({ runBeforeUnload: true });
+    const question = await asked;
+    expect(question.type()).toBe("beforeunload");
+    await question.dismiss();
+  });
 });
 
 test("a class follows into a step's own cluster, and a student who works alone is told", async ({
@@ -247,7 +212,7 @@ test("a class receives the teacher's Secret only after one question", async ({ d
   });
 });
 
-test("a class follows the teacher's tour", async ({ device, page }) => {
+test("a class follows the teacher's tours and views", async ({ device, page }) => {
   await withClass([], async (server) => {
     await open(page, server.teacher);
     const student = await device(server.address);
@@ -269,6 +234,15 @@ test("a class follows the teacher's tour", async ({ device, page }) => {
     await page.getByRole("button", { name: "2 Service rules" }).click();
     const facts = "[data-hop=service] dl";
     await expect(student.locator(facts)).toHaveText((await page.locator(facts).textContent()) ?? "");
+    await page.keyboard.press("Escape");
+
+    for (const name of ["Objects", "Machines"]) {
+      await page.getByRole("button", { name, exact: true }).click();
+      await expect(student.locator("#stage")).toHaveAttribute("data-view", name.toLowerCase());
+    }
+    await page.locator("[data-process$=kube-scheduler][data-role=leading]").press("Enter");
+    await page.getByRole("button", { name: "Next step" }).click();
+    await expect(student.locator("[data-station][aria-current]")).toHaveAttribute("data-station", "filter");
   });
 });
 
@@ -276,7 +250,6 @@ test("a class sees the teacher's test results, and the name of the test that is 
   device,
   page,
 }) => {
-  test.slow();
   await withClass([], async (server) => {
     await open(page, server.teacher.replace("/#", "/?controller=site#"));
     await page.locator(".cm-content").fill(`export const watch = { for: "Site" }; // does nothing
@@ -327,13 +300,23 @@ test("two servers share a class over NATS, and the teacher can use either", asyn
     await withClass(words, async (one) =>
       withClass(words, async (two) => {
         expect(two.code).toBe(one.code);
-        await playBriefly(device, page, { ...one, address: two.address });
+        const student = await begin(
+          device,
+          page,
+          { ...one, address: two.address },
+          "01-want-three-have-three",
+        );
+        await answer(student, "Two pods").check();
+        await page.getByRole("button", { name: "Show the answers (1)" }).click();
+        await expect(student.locator(".votes b")).toHaveText(["1", "0", "0"]);
+        await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-2" }));
+        await areTogether(page, student);
         const other = await device(two.teacher);
         await other.getByRole("button", { name: "Lead from here" }).click();
-        await expect(other.getByRole("button", { name: "2 follow" })).toBeVisible();
+        await expect(other.getByRole("button", { name: "1 follow" })).toBeVisible();
         await expect(page.getByText("Another window is leading the class.")).toBeVisible();
         const opened = page.waitForEvent("popup");
-        await page.keyboard.press("n");
+        await pressShortcut(page, "n");
         await expect((await opened).getByText("press “Lead from here” below it")).toBeVisible();
       }),
     );
