@@ -2,7 +2,6 @@
 // Covers: app/ui/views/objects/chart
 import { expect } from "@playwright/test";
 import { open } from "./fixtures/page";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 
 const LESSON = `---
@@ -65,7 +64,7 @@ test("a lesson draws the chart of the last command, and marks the value that it 
   await expect(page.locator("[data-chart]")).toHaveCount(0);
 });
 
-test("a figure draws the chosen template, and follows its button", SOAK, async ({ page }) => {
+test("a figure draws the chosen template, and follows its button", async ({ page }) => {
   const query = new URLSearchParams([
     ["view", "chart/service.yaml"],
     ["theme", "dark"],

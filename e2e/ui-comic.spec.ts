@@ -95,24 +95,31 @@ const FIRST_TASKS = [
   ["21-two-of-three-masters-die", "", "Power button of master-1"],
 ] as const;
 
+/** One in each view. */
+const SAMPLE_LESSONS = new Set(["03-who-told-whom", "16-five-minutes-of-nothing"]);
+
 for (const [lesson, thing, button] of FIRST_TASKS) {
-  test(`lesson ${lesson} fits without scrolling`, soakUnless(lesson.startsWith("16-")), async ({ page }) => {
-    await page.goto(`/?present=1&lesson=${lesson}`);
-    const panel = page.locator(".lesson");
-    await panel.getByRole("radio").first().check();
-    await panel.getByRole("button", { name: "Submit guess" }).click();
-    if (thing !== "") await page.locator(thing).first().click();
-    await expect(page.getByRole("button", { name: button, exact: true }).first()).toBeInViewport({
-      ratio: 1,
-    });
-    for (const goal of await panel.locator("[data-check]").all())
-      await expect(goal).toBeInViewport({ ratio: 1 });
-    await settled(page);
-    // This lesson shows Loops, whereas `unseen` checks the cards of Machines.
-    if (lesson === "03-who-told-whom")
-      await expect(page.locator(".loops-board [data-host=worker-3]")).toBeInViewport({ ratio: 1 });
-    else expect(await unseen(page)).toEqual([]);
-  });
+  test(
+    `lesson ${lesson} fits without scrolling`,
+    soakUnless(SAMPLE_LESSONS.has(lesson)),
+    async ({ page }) => {
+      await page.goto(`/?present=1&lesson=${lesson}`);
+      const panel = page.locator(".lesson");
+      await panel.getByRole("radio").first().check();
+      await panel.getByRole("button", { name: "Submit guess" }).click();
+      if (thing !== "") await page.locator(thing).first().click();
+      await expect(page.getByRole("button", { name: button, exact: true }).first()).toBeInViewport({
+        ratio: 1,
+      });
+      for (const goal of await panel.locator("[data-check]").all())
+        await expect(goal).toBeInViewport({ ratio: 1 });
+      await settled(page);
+      // This lesson shows Loops, whereas `unseen` checks the cards of Machines.
+      if (lesson === "03-who-told-whom")
+        await expect(page.locator(".loops-board [data-host=worker-3]")).toBeInViewport({ ratio: 1 });
+      else expect(await unseen(page)).toEqual([]);
+    },
+  );
 }
 
 const LEADERS = ["kube-controller-manager", "kube-scheduler", "cloud-controller-manager"];

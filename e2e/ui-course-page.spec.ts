@@ -1,9 +1,10 @@
 // Covers: app/ui/learn/course, app/ui/learn/units, app/lessons/units, app/article, app/ui/core/progress
-import { expect, test, type Locator, type Page } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import { LECTURE_NAMES } from "../.ci/lectures.mjs";
 import { faults } from "./fixtures/faults";
 import { chooseFromMenu } from "./fixtures/menu";
 import { loadPage } from "./fixtures/page";
+import { test } from "./fixtures/tab";
 
 const part = (page: Page, unit: string, kind: string): Locator =>
   page.locator(`[data-unit=${unit}] [data-unit-part=${kind}]`);

@@ -5,13 +5,14 @@
  * Environment: COURSE_REAL_TIME=1 uses real clocks, and COURSE_SCREENSHOTS=DIR saves a picture of each step.
  */
 // Covers: app/lessons, app/ui/learn/lessons, app/ui/views/inside, app/ui/views/loops
-import { expect, test as base, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 
+import { test as base } from "./fixtures/device";
 import { speedUp } from "./fixtures/fast-clocks";
 import { button, solveStep } from "./fixtures/learner";
 import { idle } from "./fixtures/page";
 import { expectLegible, expectReachable } from "./fixtures/phone";
-import { SOAK, soakUnless } from "./fixtures/soak";
+import { soakUnless } from "./fixtures/soak";
 import { whilePainted } from "./fixtures/painting";
 import { test } from "./fixtures/tab";
 
@@ -49,6 +50,8 @@ const PENDING: Evidence = [`${WEB_PODS}[data-believed=Pending]`, 3];
 /** The command takes simulated time, so the clock stands still only after it. */
 const COMMAND_OUTPUT: Evidence = ["[data-command]", 1];
 const USERS_SERVED: Evidence = ["#stage", /100 % ok|\b0 failed/];
+/** The map has no words while all responses succeed. */
+const RESPONSES_OK: Evidence = ["#stage .application-responses:has(+ [data-served=true])", 1];
 
 const COURSE: Readonly<Record<string, readonly Step[]>> = {
   "42-masters-and-workers": [
@@ -56,7 +59,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
     ["Workers run your applications", hello("worker"), ['[data-host^=master] [data-pod^="default/"]', 0]],
     ["how many replicas should exist", running(6)],
     ["Kubernetes added one", count("ready", 7), USERS_SERVED, [".xterm-rows", /web configured/]],
-    ["which keep running", ["section[data-host^=master][data-actual=off]", 3], running(7), USERS_SERVED],
+    ["which keep running", ["section[data-host^=master][data-actual=off]", 3], running(7), RESPONSES_OK],
   ],
   "43-the-api-server": [
     [
@@ -75,7 +78,7 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
       "kubectl talks only to the API server",
       stopped("kube-apiserver"),
       [".xterm-rows", /refused/],
-      USERS_SERVED,
+      RESPONSES_OK,
     ],
     ["Nothing is lost", slots(0), running(3)],
   ],
@@ -241,13 +244,13 @@ const COURSE: Readonly<Record<string, readonly Step[]>> = {
     ],
     ["no scheduler is running", stopped("kube-scheduler"), [".startup-taint", 0], PENDING, running(0)],
     ["Requests still fail", running(3), ["#stage", /no route|\b40 failed/]],
-    ["Users now reach web", slots(0), USERS_SERVED],
+    ["Users now reach web", slots(0), RESPONSES_OK],
   ],
   "59-three-masters": [
     ["only its own vote", ['[data-slot$="/etcd"]', 2], ['[data-process$="/etcd"][data-etcd-role=leader]', 0]],
     ["elected a leader", ['[data-slot$="/etcd"]', 1], ['[data-process$="/etcd"][data-etcd-role=leader]', 1]],
     ["only one can win", ['[data-process="master-1/kube-scheduler"][data-role=leading]', 1]],
-    ["waits for the lease", ['[data-process="master-2/kube-scheduler"][data-role=standby]', 1]],
+    ["is on standby", ['[data-process="master-2/kube-scheduler"][data-role=standby]', 1]],
   ],
 };
 
@@ -287,68 +290,56 @@ async function checkAfterReading(page: Page, name: string, [, ...evidence]: Step
 
 test.use({ fastClocks: "worker and page" });
 
-/**
- * The number of steps that are followed outside the soak tier, by lesson. They cover each way to act, and the inside
- * views that no other test opens.
- */
-const SAMPLE: Readonly<Record<string, number>> = {
-  "44-etcd": 3,
-  "45-the-controllers": 1,
-  "79-reconcile-loops": 2,
-  "46-the-scheduler": 3,
-  "48-the-container-runtime": 1,
-  "50-the-cloud-controller-manager": 1,
-  "57-the-control-plane": 1,
-};
+/** Steps are counted from 1. */
+type Passage = readonly [lesson: string, first: number, last: number];
 
-for (const [id, length] of Object.entries(SAMPLE))
-  test(`each picture shows what Why says: ${id}, up to step ${length}`, async ({ page }) => {
-    const steps = COURSE[id]?.slice(0, length) ?? [];
-    expect(steps).toHaveLength(length);
-    await page.goto(`/?lesson=${id}`);
-    for (const [index, step] of steps.entries()) {
-      const name = `${id}.${index + 1}`;
-      await solveStep(page);
-      await checkStep(page, name, step);
-      if (index === length - 1) await checkAfterReading(page, name, step);
-      else await page.locator(".lesson footer .primary").click();
-    }
-  });
-
-const LESSONS = Object.entries(COURSE);
-/** Index ranges of `LESSONS`, which run in parallel. Each lies within one course, because a course ends in a recap. */
-const PARTS = [
-  [0, 3],
-  [3, 6],
-  [6, 10],
-  [10, LESSONS.length],
-] as const;
-
-for (const [first, end] of PARTS)
-  test(`each picture shows what Why says: lessons ${first + 1} to ${end}`, SOAK, async ({ page }) => {
-    test.setTimeout(20 * 60_000);
-    const lessons = LESSONS.slice(first, end);
-    await page.goto(`/?lesson=${lessons[0]?.[0]}`);
-    for (const [offset, [id, steps]] of lessons.entries()) {
-      await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", id);
-      await expect(page.locator(".lesson-steps button")).toHaveCount(steps.length);
-      for (const [index, step] of steps.entries()) {
-        const name = `${first + offset + 1}.${index + 1}`;
-        await test.step(name, async () => {
-          await solveStep(page);
-          await checkStep(page, name, step);
-          await checkAfterReading(page, name, step);
-          await page.locator(".lesson footer .primary").click();
-        });
-      }
-    }
-    const next = LESSONS[end];
-    if (end === FIRST_COURSE_LENGTH) await expect(page.locator("[data-recap]")).toBeVisible();
-    else if (next) await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", next[0]);
-  });
-
+/** They cover each way to act, the inside views that no other test opens, and the end of a lesson and of a course. */
+const SAMPLE: readonly Passage[] = [
+  ["44-etcd", 1, 3],
+  ["45-the-controllers", 1, 1],
+  ["79-reconcile-loops", 1, 2],
+  ["46-the-scheduler", 1, 3],
+  ["48-the-container-runtime", 1, 1],
+  ["50-the-cloud-controller-manager", 1, 1],
+  ["50-the-cloud-controller-manager", 4, 4],
+  ["57-the-control-plane", 3, 3],
+];
+const LESSONS = Object.entries(COURSE).map(([id, steps]): Passage => [id, 1, steps.length]);
 /** The number of lessons in "The parts of a cluster". */
 const FIRST_COURSE_LENGTH = 10;
+
+async function expectWhatFollows(page: Page, id: string): Promise<void> {
+  const at = LESSONS.findIndex(([lesson]) => lesson === id) + 1;
+  const [next] = LESSONS[at] ?? [];
+  if (at === FIRST_COURSE_LENGTH) await expect(page.locator("[data-recap]")).toBeVisible();
+  else if (next) await expect(page.locator(".lesson")).toHaveAttribute("data-lesson", next);
+}
+
+for (const passage of [...SAMPLE, ...LESSONS]) {
+  const [id, first, last] = passage;
+  const isSample = SAMPLE.includes(passage);
+  test(
+    `each picture shows what Why says: ${id}, steps ${first} to ${last}`,
+    soakUnless(isSample),
+    async ({ page }) => {
+      const steps = COURSE[id] ?? [];
+      await page.goto(`/?lesson=${id}&step=${first}`);
+      await expect(page.locator(".lesson-steps button")).toHaveCount(steps.length);
+      expect(last).toBeLessThanOrEqual(steps.length);
+      for (const [offset, step] of steps.slice(first - 1, last).entries()) {
+        const number = first + offset;
+        const name = `${id}.${number}`;
+        await solveStep(page);
+        await checkStep(page, name, step);
+        if (!isSample || number === last) await checkAfterReading(page, name, step);
+        if (number < last || last === steps.length) await page.locator(".lesson footer .primary").click();
+      }
+      if (last === steps.length) await expectWhatFollows(page, id);
+    },
+  );
+}
+
+const PHONE = { width: 390, height: 844 };
 const PHONE_SAMPLE = "46-the-scheduler";
 
 async function playByTaps(page: Page, id: string, steps: number): Promise<void> {
@@ -372,12 +363,18 @@ async function playByTaps(page: Page, id: string, steps: number): Promise<void> 
 
 // The reused tab has no touch screen.
 base.describe("on a phone", () => {
-  base.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, actionTimeout: 60_000 });
+  base.use({ viewport: PHONE, hasTouch: true, isMobile: true, actionTimeout: 60_000 });
 
-  for (const [id, steps] of LESSONS.slice(0, FIRST_COURSE_LENGTH))
-    base(`${id} can be read and solved by taps`, soakUnless(id === PHONE_SAMPLE), ({ page }) =>
-      playByTaps(page, id, steps.length),
-    );
+  for (const [id, , steps] of LESSONS.slice(0, FIRST_COURSE_LENGTH))
+    for (const screen of id === PHONE_SAMPLE ? [PHONE, { width: 360, height: 640 }] : [PHONE])
+      base(
+        `${id} can be read and solved by taps at ${screen.width} px`,
+        soakUnless(id === PHONE_SAMPLE && screen === PHONE),
+        async ({ page }) => {
+          await page.setViewportSize(screen);
+          await playByTaps(page, id, steps);
+        },
+      );
 
   base("a typo's hint keeps the command in view, and its goal is ticked at once", async ({ page }) => {
     await page.goto("/?lesson=42-masters-and-workers&step=3");
@@ -395,15 +392,14 @@ base.describe("on a phone", () => {
     await expect(page.locator("[data-check=met]")).toContainText(["kubectl scale"], { timeout: 4000 });
   });
 
-  base("a lesson can be solved at 360 × 640", SOAK, async ({ page }) => {
-    await page.setViewportSize({ width: 360, height: 640 });
-    await playByTaps(page, PHONE_SAMPLE, 5);
-  });
-
-  base("a component that only the evidence names is drawn throughout the step", SOAK, async ({ page }) => {
+  base("a component that only the evidence names stays drawn, and Why stays in view", async ({ page }) => {
     const component = page.locator('#stage [data-process="master-2/cloud-controller-manager"]');
+    await speedUp(page, "worker");
     await page.goto("/?lesson=85-where-the-control-plane-runs");
     await solveStep(page, () => expectReachable(component));
     await expectReachable(component);
+    // The panel shrinks after the explanation has appeared.
+    await page.setViewportSize({ ...PHONE, height: 500 });
+    await expect(page.locator("[data-why] > div")).toBeInViewport();
   });
 });

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { strFromU8, unzipSync } from "fflate";
 import { startClassServer } from "./fixtures/class-server";
+import { newDevice } from "./fixtures/device";
 import { test } from "./fixtures/tab";
 import { loadPage } from "./fixtures/page";
 
@@ -94,9 +95,9 @@ test("keeps dropped and pasted images through a reload, a zip file and a script"
   expect(requests.filter((url) => /linked|none\.png/.test(url))).toEqual([]);
 });
 
-test("sends each image once to a device, also to one that joins late @soak", async ({ page, browser }) => {
+test("sends each image once to a device, also to one that joins late", async ({ page, browser }) => {
   const server = await startClassServer();
-  const student = await browser.newPage();
+  const student = await newDevice(browser);
   try {
     const parts: string[] = [];
     student.on("websocket", (socket) =>
@@ -116,7 +117,7 @@ test("sends each image once to a device, also to one that joins late @soak", asy
     }
     expect(parts).toHaveLength(2);
   } finally {
-    await student.close();
+    await student.context().close();
     await server.stop();
   }
 });

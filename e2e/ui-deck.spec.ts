@@ -150,9 +150,7 @@ test("edits a copy of the lecture beside its slide, and keeps the cursor through
   await expect(page.locator("[data-export]")).toBeVisible();
 });
 
-test("reopens a dropped file at the presented slide, and lists its errors by line @soak", async ({
-  page,
-}) => {
+test("reopens a dropped file at the presented slide, and lists its errors by line", async ({ page }) => {
   const drop = async (last: string): Promise<void> => {
     const dataTransfer = await page.evaluateHandle((text) => {
       const data = new DataTransfer();

@@ -1,12 +1,10 @@
 /** Everything on the stage describes itself when clicked, and panels do not cover each other. */
 // Covers: app/ui/panels/inspector, app/ui/views/caption, app/ui/views/machines, app/ui/views/selection
 // Covers: app/ui/views/workload-cards
-// Sweeps: app/ui/views/selection
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { open, runFor } from "./fixtures/page";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { selectFocused } from "./fixtures/workloads";
 
@@ -78,7 +76,7 @@ test("a click describes each part of the stage", async ({ page }) => {
   await expectDescription(page, "[data-rules=worker-1]", "kernel", "The rules still apply");
 });
 
-test("a tap describes each part of a phone's stage", SOAK, async ({ page }) => {
+test("a tap describes each part of a phone's stage", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page);
   for (const [target, definition, state] of [
@@ -115,27 +113,25 @@ test("a lesson's task shows all counts of a workload", async ({ page }) => {
   await expect(page.locator("[data-milestone=ready]")).toBeInViewport({ ratio: 1 });
 });
 
-test(
-  "on a phone, Show me covers no goal, and a branch leaves the bottom bar on one row",
-  SOAK,
-  async ({ page }) => {
-    await page.setViewportSize({ width: 360, height: 740 });
-    await page.goto("/?lesson=43-the-api-server&step=2");
-    await page.getByRole("radio").first().check();
-    await page.getByRole("button", { name: "Submit guess" }).click();
-    const showMe = page.getByRole("button", { name: "Show me" });
-    expect(await overlaps(showMe, page.locator(".lesson-checks"))).toBe(false);
-    await showMe.click();
-    await page.locator(".lesson-why").waitFor();
-    await expect(page.locator(".dock")).toBeHidden();
+test("on a phone, Show me covers no goal, and a branch leaves the bottom bar on one row", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto("/?lesson=43-the-api-server&step=2");
+  await page.getByRole("radio").first().check();
+  await page.getByRole("button", { name: "Submit guess" }).click();
+  const showMe = page.getByRole("button", { name: "Show me" });
+  expect(await overlaps(showMe, page.locator(".lesson-checks"))).toBe(false);
+  await showMe.click();
+  await page.locator(".lesson-why").waitFor();
+  await expect(page.locator(".dock")).toBeHidden();
 
-    await open(page);
-    for (const name of ["Scale web up", "Scale web up", /^Undo/, "Scale web down"]) {
-      await page.getByRole("button", { name }).click();
-      await runFor(page, 5);
-    }
-    await page.locator(".transport[data-branched]").waitFor();
-    await expect(page.getByRole("button", { name: "Terminal" })).toBeVisible();
-    expect((await page.locator(".transport").boundingBox())?.height).toBeLessThan(60);
-  },
-);
+  await open(page);
+  for (const name of ["Scale web up", "Scale web up", /^Undo/, "Scale web down"]) {
+    await page.getByRole("button", { name }).click();
+    await runFor(page, 5);
+  }
+  await page.locator(".transport[data-branched]").waitFor();
+  await expect(page.getByRole("button", { name: "Terminal" })).toBeVisible();
+  expect((await page.locator(".transport").boundingBox())?.height).toBeLessThan(60);
+});

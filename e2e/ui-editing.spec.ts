@@ -1,11 +1,9 @@
 /** Creating and editing by mouse. Each scenario takes at most nine clicks, and its result is read on the map. */
 // Covers: app/ui/panels/inspector, app/ui/views/list
-// Sweeps: app/ui/panels/inspector
 import { expect } from "@playwright/test";
 import type { Locator, Page } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { open, runFor } from "./fixtures/page";
-import { SOAK } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 import { workloadsButton } from "./fixtures/workloads";
 
@@ -206,7 +204,7 @@ test("creates and exposes an app by keyboard alone", async ({ page }) => {
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test("creates a second app and exposes it", SOAK, async ({ page }) => {
+  test("creates a second app and exposes it", async ({ page }) => {
     const user = await lecturer(page, "");
     await user.add("Deployment");
     await user.apply("kubectl create deployment api");

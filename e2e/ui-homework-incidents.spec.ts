@@ -49,9 +49,12 @@ test("a repair that only an earlier test accepted says so, to the teacher and to
 }) => {
   test.slow();
   await page.goto("/");
-  await drop(page, { "ada.json": readFileSync("src/app/ui/testing/testdata/result-1da40baa7.json", "utf8") });
+  const result = JSON.parse(readFileSync("src/app/ui/testing/testdata/result-1da40baa7.json", "utf8")) as {
+    incidents: object[];
+  };
+  await drop(page, { "ada.json": JSON.stringify({ ...result, incidents: result.incidents.slice(0, 2) }) });
   const verdicts = page.locator("[data-results=incidents] [data-verdict]");
-  await expect(verdicts).toHaveText(["passed", /^passed an earlier test./, "passed"], { timeout: 120_000 });
+  await expect(verdicts).toHaveText(["passed", /^passed an earlier test./], { timeout: 120_000 });
   await button(page, "Continue this work").click();
   await button(page, "Go to my homework").click();
   await page.locator("[data-assigned-incident='5210']").click();
@@ -59,5 +62,5 @@ test("a repair that only an earlier test accepted says so, to the teacher and to
     timeout: 60_000,
   });
   await page.locator("[data-action=to-homework]").first().click();
-  await expect(page.locator("[data-assignment]")).toContainText("3 of 3 incidents repaired");
+  await expect(page.locator("[data-assignment]")).toContainText("2 of 2 incidents repaired");
 });

@@ -5,8 +5,9 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import type { Page } from "@playwright/test";
+import { newDevice } from "./fixtures/device";
 import { faults } from "./fixtures/faults";
-import { SOAK, soakUnless } from "./fixtures/soak";
+import { soakUnless } from "./fixtures/soak";
 import { whilePainted } from "./fixtures/painting";
 import { test } from "./fixtures/tab";
 import { loadPage, runFor } from "./fixtures/page";
@@ -24,21 +25,19 @@ async function kill(page: Page, host: string, seconds: number): Promise<void> {
   await runFor(page, seconds);
 }
 
+/** Through Search, since projector mode hides the menus. */
+async function openSaveDialog(page: Page): Promise<void> {
+  await page.keyboard.press("Control+k");
+  await page.getByRole("option", { name: "Save and share" }).click();
+}
+
 /** Waits until the session is saved in the browser. */
 async function kept(page: Page): Promise<void> {
-  await chooseFromMenu(page, "share", "Save and share");
+  await openSaveDialog(page);
   await expect(page.locator("[data-kept]").first()).toBeVisible();
   expect(await faults(page, "[role=dialog]")).toEqual([]);
   await page.keyboard.press("Escape");
 }
-
-test("projector mode offers to resume after a reload", SOAK, async ({ page }) => {
-  await loadPage(page, "/?present=1");
-  await kill(page, "worker-2", 1);
-  await page.reload();
-  await offer(page).getByRole("button", { name: "Resume" }).click();
-  await expect(page.locator("section[data-host=worker-2]")).toHaveAttribute("data-actual", "off");
-});
 
 test("a reload during a failure offers to resume, and a second tab opens a copy", async ({
   page,
@@ -78,8 +77,7 @@ test("a link restores pod placement in another browser, and a corrupt link shows
   const [there, then] = [await placed(page), await hash(page)];
   await page.close();
 
-  const context = await browser.newContext();
-  const other = await context.newPage();
+  const other = await newDevice(browser);
   await loadPage(other, link);
   // No polling is needed: `kubarium.settled` waits for the link's session.
   expect(await hash(other)).toBe(then);
@@ -99,80 +97,84 @@ test("a link restores pod placement in another browser, and a corrupt link shows
   await kept(other);
   await other.reload();
   await expect(offer(other)).toContainText("worker-1");
-  await context.close();
+  await other.context().close();
 });
 
-test(
-  "opens a session file that an editor has re-saved, and rejects other files with a message",
-  SOAK,
-  async ({ page }) => {
-    await loadPage(page);
-    await kill(page, "worker-2", 5);
-    await chooseFromMenu(page, "share", "Save and share");
-    await expect(page.getByText("It opens on this computer only.")).toBeVisible();
-    const download = page.waitForEvent("download");
-    await page.getByRole("button", { name: "Save as a file" }).click();
-    expect((await download).suggestedFilename()).toMatch(/^kubarium-\d{4}-\d\d-\d\d\.json$/);
-    await page.keyboard.press("Escape");
-    const saved = await page.evaluate(() => window.kubarium.save());
-    const before = await hash(page);
-    const choose = async (buffer: Buffer): Promise<void> => {
-      await chooseFromMenu(page, "share", "Save and share");
-      await page
-        .locator("input[type=file]")
-        .setInputFiles({ name: "class.json", mimeType: "text/plain", buffer });
-    };
-    for (const buffer of [
-      Buffer.from(`\uFEFF${saved.replaceAll("\n", "\r\n")}`),
-      Buffer.from(`\uFEFF${saved}`, "utf16le"),
-    ]) {
-      await page.evaluate(() => window.kubarium.undo());
-      await choose(buffer);
-      await expect.poll(() => hash(page)).toBe(before);
-    }
-    await choose(Buffer.from([0x89, 0x50, 0x4e, 0x47, 0xff, 0xfe]));
-    await expect(page.getByText("class.json could not be opened")).toBeVisible();
-    expect(await hash(page)).toBe(before);
-  },
-);
-
-test(
-  "a chosen or dropped course folder is copied to the workstation with its structure",
-  SOAK,
-  async ({ page }, info) => {
-    const course = (name: string): string => {
-      mkdirSync(info.outputPath(name, "ch 1"), { recursive: true });
-      writeFileSync(info.outputPath(name, "README.md"), "# A course\n");
-      const map = `apiVersion: v1\r\nkind: ConfigMap\r\nmetadata:\r\n  name: ${name}\r\n`;
-      writeFileSync(info.outputPath(name, "ch 1", "map.yaml"), map);
-      return info.outputPath(name);
-    };
-    const rows = page.locator(".xterm-rows > div");
-    const apply = async (name: string): Promise<void> => {
-      await expect(page.getByText(`kubectl apply -R -f ~/${name}`).first()).toBeVisible();
-      await expect(rows.filter({ hasText: `ls ~/${name}` })).toHaveCount(1);
-      await page.locator(".xterm-helper-textarea").focus();
-      await page.keyboard.type(`kubectl apply -R -f ~/${name}\n`);
-      await expect(rows.filter({ hasText: `configmap/${name} created` })).toHaveCount(1);
-    };
-    await loadPage(page);
-    await chooseFromMenu(page, "share", "Save and share");
-    const chooser = page.waitForEvent("filechooser");
-    await page.getByRole("button", { name: "Open a folder…" }).click();
-    await (await chooser).setFiles(course("chosen"));
-    await apply("chosen");
-    const browser = await page.context().newCDPSession(page);
-    const data = { items: [], files: [course("dropped")], dragOperationsMask: 1 };
-    for (const type of ["dragEnter", "dragOver", "drop"] as const)
-      await browser.send("Input.dispatchDragEvent", { type, x: 400, y: 300, data });
-    await apply("dropped");
-  },
-);
-
-test("opened manifests are copied to the workstation, shown and applied; binary files are rejected", async ({
+test("opens a session file that an editor has re-saved, and rejects other files with a message", async ({
   page,
 }) => {
   await loadPage(page);
+  await kill(page, "worker-2", 5);
+  await chooseFromMenu(page, "share", "Save and share");
+  await expect(page.getByText("It opens on this computer only.")).toBeVisible();
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: "Save as a file" }).click();
+  expect((await download).suggestedFilename()).toMatch(/^kubarium-\d{4}-\d\d-\d\d\.json$/);
+  await page.keyboard.press("Escape");
+  const saved = await page.evaluate(() => window.kubarium.save());
+  const before = await hash(page);
+  const choose = async (buffer: Buffer): Promise<void> => {
+    await chooseFromMenu(page, "share", "Save and share");
+    await page
+      .locator("input[type=file]")
+      .setInputFiles({ name: "class.json", mimeType: "text/plain", buffer });
+  };
+  for (const buffer of [
+    Buffer.from(`\uFEFF${saved.replaceAll("\n", "\r\n")}`),
+    Buffer.from(`\uFEFF${saved}`, "utf16le"),
+  ]) {
+    await page.evaluate(() => window.kubarium.undo());
+    await choose(buffer);
+    await expect.poll(() => hash(page)).toBe(before);
+  }
+  await choose(Buffer.from([0x89, 0x50, 0x4e, 0x47, 0xff, 0xfe]));
+  await expect(page.getByText("class.json could not be opened")).toBeVisible();
+  expect(await hash(page)).toBe(before);
+});
+
+test("a chosen or dropped course folder is copied to the workstation with its structure", async ({
+  page,
+}, info) => {
+  const course = (name: string): string => {
+    mkdirSync(info.outputPath(name, "ch 1"), { recursive: true });
+    writeFileSync(info.outputPath(name, "README.md"), "# A course\n");
+    const map = `apiVersion: v1\r\nkind: ConfigMap\r\nmetadata:\r\n  name: ${name}\r\n`;
+    writeFileSync(info.outputPath(name, "ch 1", "map.yaml"), map);
+    return info.outputPath(name);
+  };
+  const rows = page.locator(".xterm-rows > div");
+  const apply = async (name: string): Promise<void> => {
+    await expect(page.getByText(`kubectl apply -R -f ~/${name}`).first()).toBeVisible();
+    await expect(rows.filter({ hasText: `ls ~/${name}` })).toHaveCount(1);
+    await page.locator(".xterm-helper-textarea").focus();
+    await page.keyboard.type(`kubectl apply -R -f ~/${name}\n`);
+    await expect(rows.filter({ hasText: `configmap/${name} created` })).toHaveCount(1);
+  };
+  await loadPage(page);
+  await chooseFromMenu(page, "share", "Save and share");
+  const chooser = page.waitForEvent("filechooser");
+  await page.getByRole("button", { name: "Open a folder…" }).click();
+  await (await chooser).setFiles(course("chosen"));
+  await apply("chosen");
+  const browser = await page.context().newCDPSession(page);
+  const data = { items: [], files: [course("dropped")], dragOperationsMask: 1 };
+  for (const type of ["dragEnter", "dragOver", "drop"] as const)
+    await browser.send("Input.dispatchDragEvent", { type, x: 400, y: 300, data });
+  await apply("dropped");
+});
+
+test("the dialog pauses an untouched cluster, applies opened manifests, and rejects binary files", async ({
+  page,
+}) => {
+  await loadPage(page);
+  const pause = page.getByRole("button", { name: /^Pause/, includeHidden: true });
+  await expect(pause).toHaveCount(1);
+  await chooseFromMenu(page, "share", "Save and share");
+  await expect(page.getByRole("button", { name: "Screenshot" })).toBeEnabled();
+  await expect(pause).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await expect(pause).toHaveCount(1);
+
   const choose = async (files: { name: string; buffer: Buffer }[]): Promise<void> => {
     await chooseFromMenu(page, "share", "Save and share");
     const chosen = files.map((file) => ({ ...file, mimeType: "" }));
@@ -196,8 +198,8 @@ test("opened manifests are copied to the workstation, shown and applied; binary 
   await expect(page.getByText("The zip file is empty, damaged")).toBeVisible();
 });
 
-test("an action survives an immediate reload", async ({ page }) => {
-  await loadPage(page);
+test("an action survives an immediate reload, and projector mode offers to resume", async ({ page }) => {
+  await loadPage(page, "/?present=1");
   await kill(page, "worker-2", 1);
   await kept(page);
   await page.evaluate(() => window.kubarium.run({ type: "power-off", host: "worker-1" }));
@@ -205,6 +207,8 @@ test("an action survives an immediate reload", async ({ page }) => {
   await hash(page);
   await page.reload();
   await expect(offer(page)).toContainText("2 actions");
+  await offer(page).getByRole("button", { name: "Resume" }).click();
+  await expect(page.locator("section[data-host=worker-2]")).toHaveAttribute("data-actual", "off");
 });
 
 /** The largest colour difference (0 to 255) among all 16-pixel squares. */
@@ -254,8 +258,7 @@ for (const [address, width, height] of [
       await page.evaluate(() => window.kubarium.runUntil(window.kubarium.scene().time + 3e5));
       // Retry until the animations have finished.
       await expect(async () => {
-        await page.keyboard.press("Control+k");
-        await page.getByRole("option", { name: "Save and share" }).click();
+        await openSaveDialog(page);
         const download = page.waitForEvent("download");
         await page.getByRole("button", { name: "Screenshot" }).click();
         await page.mouse.move(0, 0);
@@ -270,18 +273,3 @@ for (const [address, width, height] of [
       await page.close();
     },
   );
-
-test(
-  "an untouched cluster offers a screenshot, and pauses while the dialog is open",
-  SOAK,
-  async ({ page }) => {
-    await loadPage(page);
-    const pause = page.getByRole("button", { name: /^Pause/, includeHidden: true });
-    await expect(pause).toHaveCount(1);
-    await chooseFromMenu(page, "share", "Save and share");
-    await expect(page.getByRole("button", { name: "Screenshot" })).toBeEnabled();
-    await expect(pause).toHaveCount(0);
-    await page.keyboard.press("Escape");
-    await expect(pause).toHaveCount(1);
-  },
-);

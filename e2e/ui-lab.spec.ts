@@ -1,10 +1,11 @@
 /** A student's way through a lab: write, test, watch a failure, correct it, and reload. */
 // Covers: app/ui/learn/labs, app/ui/core/labs, app/labs
 import { readFileSync } from "node:fs";
-import { expect, test, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { drop } from "./fixtures/drop";
 import { faults } from "./fixtures/faults";
 import { open, settled } from "./fixtures/page";
+import { test } from "./fixtures/tab";
 
 const WEB = `apiVersion: apps/v1
 kind: Deployment
@@ -176,6 +177,7 @@ test("keys lead from the editor and the terminal to the tasks, and no character 
   await page.goto("/?lab=architecture");
   await expect(page.locator("[data-lab]")).toHaveAttribute("data-ready", "true");
   const [address, theme] = [page.url(), await page.locator("html").getAttribute("data-theme")];
+  const tabs = context.pages().length;
   await page.locator("[data-action=add-template]").click();
   await page.getByRole("option", { name: /^Deployment/ }).waitFor();
   await page.keyboard.press("Escape");
@@ -186,7 +188,7 @@ test("keys lead from the editor and the terminal to the tasks, and no character 
   }
   await expect(page.locator("[data-legend], [data-present], .dock, .selection-card")).toHaveCount(0);
   expect([page.url(), await page.locator("html").getAttribute("data-theme")]).toEqual([address, theme]);
-  expect(context.pages()).toHaveLength(1);
+  expect(context.pages()).toHaveLength(tabs);
 
   await page.locator("[data-action=next-task]").press("Enter");
   const task = page.locator("[data-task] h3 button").first();
