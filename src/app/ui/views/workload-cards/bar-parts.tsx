@@ -39,7 +39,7 @@ export function BarEnd({ workload, causes, children }: BarEndProps): ReactNode {
   return (
     <div ref={box} className="flex min-w-0 flex-1 items-center justify-end gap-[0.3em]">
       <div className="bar-notes flex-1">{children}</div>
-      {size && <ReleaseButtons workload={workload} width={size.width - reserved} room={size.width} />}
+      {size && <ReleaseButtons workload={workload} width={size.width - reserved} maxWidth={size.width} />}
     </div>
   );
 }

@@ -16,14 +16,14 @@ export interface ReleaseButtonsProps {
   /** The width that they may take, in em. */
   readonly width: number;
   /** The width that there is, if the notes give way. */
-  readonly room?: number;
+  readonly maxWidth?: number;
 }
 
-export function ReleaseButtons({ workload, width, room }: ReleaseButtonsProps): ReactNode {
+export function ReleaseButtons({ workload, width, maxWidth }: ReleaseButtonsProps): ReactNode {
   const entity = { kind: "workload", id: workload.id } as const;
   const context = contextOf(entity);
   const buttons = releaseButtonsOf(workload, context).filter(({ action }) => isEnabled(action, context));
-  const { shown, folded } = fitButtons(workload, buttons, width, room);
+  const { shown, folded } = fitButtons(workload, buttons, width, maxWidth);
   const isRolling = workload.rolling && workload.rollback !== undefined;
   return (
     <div className="release-buttons" role="group" aria-label={text.release.group(workload.name)}>

@@ -66,14 +66,14 @@ function prioritiesOf({ rolling, rollback, autoscaler }: WorkloadView): readonly
 }
 
 /**
- * Shortens labels before it folds a button. The first by priority, or else the menu, may exceed `width` up to `room`.
+ * Shortens labels before it folds a button. The first by priority, or else the menu, may exceed `width` up to `maxWidth`.
  * Both are in em.
  */
 export function fitButtons(
   workload: WorkloadView,
   buttons: readonly ReleaseButton[],
   width: number,
-  room = Infinity,
+  maxWidth = Infinity,
 ): { readonly shown: readonly ShownButton[]; readonly folded: readonly ReleaseButton[] } {
   const ranked = prioritiesOf(workload).flatMap((id) => buttons.find((one) => one.id === id) ?? []);
   let shown: ShownButton[] = [];
@@ -92,6 +92,6 @@ export function fitButtons(
       if (needed <= width) return { shown, folded: buttons.filter((one) => !kept.includes(one)) };
     }
   }
-  if (needed > room) return { shown: [], folded: room < WIDTH.menu ? [] : buttons };
+  if (needed > maxWidth) return { shown: [], folded: maxWidth < WIDTH.menu ? [] : buttons };
   return { shown, folded: buttons.filter(({ id }) => id !== shown[0]?.id) };
 }
