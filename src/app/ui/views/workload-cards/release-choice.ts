@@ -66,8 +66,8 @@ function prioritiesOf({ rolling, rollback, autoscaler }: WorkloadView): readonly
 }
 
 /**
- * Shortens labels before it folds a button. The first by priority, or else the menu, may exceed `width` up to `maxWidth`.
- * Both are in em.
+ * Shortens labels before it folds a button. The first by priority, or else the menu, may exceed `width`
+ * up to `maxWidth`. Both are in em.
  */
 export function fitButtons(
   workload: WorkloadView,
