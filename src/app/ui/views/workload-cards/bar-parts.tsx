@@ -37,7 +37,8 @@ export function BarEnd({ workload, causes, children }: BarEndProps): ReactNode {
   const size = useSizeInEm(box);
   const reserved = causes.reduce((sum, cause) => sum + BOLD * widthOf(cause) + GAP, GAP);
   return (
-    <div ref={box} className="flex min-w-0 flex-1 items-center justify-end gap-[0.3em]">
+    // A box without any width would keep its last size.
+    <div ref={box} className="flex min-w-px flex-1 items-center justify-end gap-[0.3em]">
       <div className="bar-notes flex-1">{children}</div>
       {size && <ReleaseButtons workload={workload} width={size.width - reserved} maxWidth={size.width} />}
     </div>
