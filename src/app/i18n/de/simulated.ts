@@ -245,8 +245,8 @@ export const simulated: Translations["simulated"] = {
         Tippen sichtbar ist. Von sshd_config zählen nur PermitRootLogin, die Arten der Anmeldung und die Listen von
         Benutzern und Gruppen. sudo erkennt Programme am Namen, nicht am Pfad. Dateirechte und systemctl halten keinen
         Benutzer einer Maschine auf.`,
-      `Auf Maschinen gibt es Dateien der Control Plane, Logs und die Daten von etcd, und die Dienste der Pakete; eine
-        Shell dort hat weder Tab noch Verlauf. strace zeigt die Aufrufe für Dateien, Programme und Signale, ohne ihre
+      `Auf Maschinen gibt es Dateien der Control Plane, Logs und die Daten von etcd, und die Dienste der Pakete.
+        strace zeigt die Aufrufe für Dateien, Programme und Signale, ohne ihre
         Ergebnisse. lsof zeigt nur Sockets, und Prozesse haben keine Speicherkarten. Im Log des Kernels stehen
         OOM-Kills und was nach /dev/kmsg geschrieben wird.`,
     ],

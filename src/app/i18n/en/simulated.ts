@@ -219,10 +219,9 @@ const topics: Sections = {
       it is typed. In sshd_config, only PermitRootLogin, the authentication methods and the user and group lists
       apply. sudo matches programs by name, not by path. File and systemctl permissions are not enforced on
       machines.`,
-    `Machines have control plane files, logs, etcd data and the services of installed packages. Their shell has no
-      tab completion or history. strace shows file, process and signal calls, without return values. lsof lists only
-      sockets, and processes have no memory maps. The kernel log contains OOM kills and messages written to
-      /dev/kmsg.`,
+    `Machines have control plane files, logs, etcd data and the services of installed packages. strace shows file,
+      process and signal calls, without return values. lsof lists only sockets, and processes have no memory maps.
+      The kernel log contains OOM kills and messages written to /dev/kmsg.`,
   ],
   Shell: [
     `The terminal and containers use the same shell. It does not support select, >(…), flock on a file descriptor,
