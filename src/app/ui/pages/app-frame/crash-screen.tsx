@@ -9,7 +9,7 @@ export function CrashScreen(): ReactNode {
   const fatal = useCluster((state) => state.fatal);
   if (!fatal) return null;
   return (
-    <div className="absolute inset-0 z-bar grid place-items-center bg-bg/80 p-6" role="alert">
+    <div className="absolute inset-0 z-bar grid place-items-center bg-bg/80 p-6" role="alert" data-crash>
       <FloatingCard className="grid max-w-[560px] gap-3 p-6">
         <h2 className="text-xl font-semibold">{text.crash.title}</h2>
         <p className="text-mut">{text.crash.text}</p>
