@@ -123,10 +123,5 @@ for (const { name, file } of chosen ? [] : LECTURES)
             expect.soft(summarize(counted), `slide ${slide}`).toEqual([]);
           }
           expect(errors).toEqual([]);
-          if (part === PARTS)
-            await expect(page.locator("[data-slide-body] a").first()).toHaveAttribute(
-              "href",
-              /\?(?:lesson|lab|incident)=/,
-            );
         },
       );

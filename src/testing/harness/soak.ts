@@ -1,11 +1,8 @@
 /** Puts cases that repeat a check on more data in the soak tier. See `docs/contributing.md`. */
 import { it, type TestOptions } from "vitest";
 
-/** Options for `it` and `describe`. */
-export const SOAK: TestOptions = { tags: ["soak"] };
-
-/** Options for one of a list of cases, of which CI runs a fixed sample. */
-export const soakUnless = (isInSample: boolean): TestOptions => (isInSample ? {} : SOAK);
+/** Options of `it` or `describe` for one of a list of cases, of which CI runs a fixed sample. */
+export const soakUnless = (isInSample: boolean): TestOptions => (isInSample ? {} : { tags: ["soak"] });
 
 /** Like `it.each`, for seeds or numbers of runs. CI runs `sample`, and the soak tier `rest`. */
 export const itSampled =
