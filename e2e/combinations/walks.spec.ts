@@ -145,7 +145,7 @@ for (const seed of starts) {
       await expectUsable(page);
       expect(await faults()).toEqual([]);
     } catch (error) {
-      throw new Error(`WALK_SEED=${seed}: ${moves.join("; ")}`, { cause: error });
+      throw new Error(`WALK_SEED=${seed}: ${moves.join("; ")}\n${String(error)}`, { cause: error });
     }
   });
 }
