@@ -42,10 +42,11 @@ beforeAll(() => {
   mkdirSync(path.join(dir, "server"));
   writeFileSync(path.join(dir, "server/main.mjs"), "code");
 });
-beforeEach(async () => {
+async function startServers(): Promise<void> {
   classServer = await serveClass({ dir, seed: SEED, host: "127.0.0.1", port: 0 });
   bridge = await serveBridge(dir, 0, undefined, classServer);
-});
+}
+beforeEach(startServers);
 afterEach(async () => {
   for (const one of open.splice(0)) one.close();
   await Promise.all([classServer.close(), bridge.close()]);
@@ -139,6 +140,26 @@ describe("the log of a class", () => {
     expect(await first.class.append(history(0), last)).toBe(last + 1);
     first.close();
     await expect.poll(() => second.class.append(BEGIN)).toBe(last + 2);
+  });
+
+  it("lets another teacher lead once the first has been silent for 40 s", async ({ onTestFinished }) => {
+    await Promise.all([classServer.close(), bridge.close()]);
+    vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+    onTestFinished(() => void vi.useRealTimers());
+    await startServers();
+    const first = teacher();
+    await first.class.append(BEGIN);
+    vi.advanceTimersByTime(20_000);
+    // The pings arrive before the first acknowledgement, and their responses before the second entry.
+    await first.class.append(BEGIN);
+    const last = await first.class.append(BEGIN);
+    const pong = vi.spyOn(WebSocket.prototype, "pong").mockImplementation(() => undefined);
+    onTestFinished(() => pong.mockRestore());
+    vi.advanceTimersByTime(30_000);
+    const second = teacher();
+    await expect(second.class.append(BEGIN)).rejects.toThrow("another teacher is leading this class");
+    vi.advanceTimersByTime(10_000);
+    expect(await second.class.append(BEGIN)).toBe(last + 1);
   });
 
   it("delivers each student device's latest entry to the teacher", async () => {
