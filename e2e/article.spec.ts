@@ -191,6 +191,29 @@ for (const { article, part } of [SAMPLE, ...ARTICLES])
     },
   );
 
+/** Changes each field of the Embed dialog once, and expects the choices in its HTML. */
+async function expectChoicesInHtml(dialog: Locator): Promise<void> {
+  const html = dialog.getByRole("textbox", { name: "HTML for your page" });
+  const choose = (name: string, label: string): Promise<unknown> =>
+    dialog.getByRole("combobox", { name }).selectOption({ label });
+  await choose("Loops", "A node failure");
+  await choose("Masters", "1");
+  await choose("Workers", "2");
+  await choose("Theme", "Dark");
+  await choose("Add a button…", "Scale to 5");
+  await dialog.getByRole("button", { name: "Remove the button Delete a pod" }).click();
+  await dialog.getByRole("textbox", { name: "Label" }).fill("More");
+  await dialog.getByRole("textbox", { name: "Title for screen readers" }).fill("Scaling");
+  await expect(html).toHaveValue(
+    '<iframe src="https://example.org/k8s/?figure&amp;view=loops&amp;loops=replicaset,node,scheduler' +
+      '&amp;masters=1&amp;workers=2&amp;theme=dark&amp;lang=en&amp;button=More:scale+web+to+5" title="Scaling" ' +
+      'loading="lazy" style="width: 100%; max-width: 800px; height: 420px; border: 0; border-radius: 16px"></iframe>',
+  );
+  await choose("View", "Objects");
+  await expect(html).toHaveValue(/figure&amp;view=objects&amp;masters=1&/);
+  await choose("View", "Loops");
+}
+
 test("on Kubarium's own server, Embed previews a figure and leads to the article", async ({
   page,
   context,
@@ -221,6 +244,7 @@ test("on Kubarium's own server, Embed previews a figure and leads to the article
       '<iframe src="https://example.org/k8s/?figure&amp;view=loops' +
         "&amp;loops=deployment,replicaset,scheduler&amp;masters=3",
     );
+    await expectChoicesInHtml(page.getByRole("dialog"));
 
     await page.getByRole("combobox", { name: "Cluster" }).selectOption("This session");
     await expect(page.getByRole("alert")).toContainText("It contains Secrets.");

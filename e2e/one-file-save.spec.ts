@@ -6,6 +6,7 @@ import { expect, type Page } from "@playwright/test";
 import type { CarriedContent } from "../src/shared/contracts/one-file";
 import { drop } from "./fixtures/drop";
 import { chooseFromMenu } from "./fixtures/menu";
+import { ONE_FILE } from "./fixtures/one-file";
 import { loadPage, open, runFor } from "./fixtures/page";
 import { test } from "./fixtures/unpainted";
 
@@ -53,9 +54,23 @@ async function saveFromScript(page: Page, content: Partial<CarriedContent>): Pro
   return pathToFileURL(path).href;
 }
 
+/** The dialog saves the plain file by default, and leads to the form for an assignment. */
+async function expectPlainFileAndAssignment(page: Page): Promise<void> {
+  await chooseFromMenu(page, "share", "Save as one file");
+  const file = await saveFromDialog(page);
+  await expect(page.getByRole("dialog").getByRole("status")).toHaveText("Saved as kubarium.html");
+  expect(readFileSync(new URL(file)).equals(readFileSync(ONE_FILE))).toBe(true);
+  await page.getByRole("radio", { name: "An assignment" }).check();
+  await page.getByRole("button", { name: "Choose lessons and labs…" }).click();
+  await expect(page.locator("[data-homework]")).toContainText("Nothing is ticked.");
+  await page.keyboard.press("Escape");
+  await expect(page.locator("[data-homework]")).toHaveCount(0);
+}
+
 test.beforeEach(({ page }) => open(page));
 
 test("carries a lab without its solutions, alone and as part of an assignment", async ({ page }) => {
+  await expectPlainFileAndAssignment(page);
   await choose(page, "A lab of your own");
   await page
     .locator("[role=dialog] [type=file]")

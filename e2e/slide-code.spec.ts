@@ -70,6 +70,11 @@ test("long code takes the slide, yields to the terminal until the next press, an
   await expect(page.locator(".dock [data-more-lines]")).toBeVisible();
   await expect(terminalRow(page, /^Name:\s+web\S+\s*$/)).toBeVisible();
   await expect(page.locator(".dock")).toHaveCSS("width", "1184px");
+  await page.keyboard.press("ArrowDown");
+  await expect(terminalRow(page, "kubectl describe pods")).toHaveCount(0);
+  await page.keyboard.press("ArrowUp");
+  await expect(terminalRow(page, /^Name:\s+web\S+\s*$/)).toBeVisible();
+  await expect(page.locator(".xterm-rows > div").first()).toContainText("kubectl describe pods");
   await page.keyboard.press("Space");
   await expect(terminalRow(page, "kubectl describe pods")).toHaveCount(0);
   await page.keyboard.type("kubectl exec deploy/web -- env | grep HOSTNAME\n");

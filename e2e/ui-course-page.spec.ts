@@ -111,4 +111,10 @@ test("the review of a unit that was not begun leads to its lessons", async ({ pa
   await expect(page.locator("[data-review]")).toContainText("The review repeats those that you get wrong");
   await page.getByRole("button", { name: "Lessons of unit 4" }).click();
   await expect(page).toHaveURL(/lesson=.*&course=unit-storage$/);
+  const first = page.url();
+  await page.goto("/?lesson=&course=unit-storage");
+  await expect(page).toHaveURL(first);
+  // The address omits a lesson's own topic.
+  await page.goto("/?lesson=44-etcd&course=unknown");
+  await expect(page).toHaveURL(/\?lesson=44-etcd$/);
 });

@@ -152,6 +152,10 @@ cluster: { masters: 1, workers: 2 }
 
 - Controllers <b>compare</b>
 
+~~~say
+Ask about thermostats.
+~~~
+
 ## Damaged
 
 ~~~session
@@ -209,9 +213,14 @@ test("prints a deck's handout with and without answers, and names a slide that f
   await expect(paper.locator("main")).toContainText(
     /Controllers <b>compare<\/b>.*asks for three.*☑ B\. Three.*ReplicaSet controller.*run again.*replaces it.*Damaged/s,
   );
+  await expect(paper.locator("main")).not.toContainText("thermostats");
   await expect(paper.locator("span > mark")).toHaveText("3/3");
   await expect(paper.getByRole("img")).toHaveJSProperty("naturalWidth", 1848);
   expect(String(await paper.pdf({ format: "Letter" })).match(/\/Type \/Page\b/g)).toHaveLength(1);
+  await dialog.getByRole("checkbox", { name: "Speaker notes" }).check();
+  await paper.setContent(strFromU8(await exported(page, "Handout")));
+  await expect(paper.locator("aside")).toHaveText("Speaker notes: Ask about thermostats.");
+  await expect(dialog.locator("output")).toContainText("Exported as kubarium-Self-healing-handout.html");
 
   const printed = page.evaluate(
     () =>

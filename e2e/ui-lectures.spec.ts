@@ -4,7 +4,8 @@ import { pathToFileURL } from "node:url";
 import { expect, type Page } from "@playwright/test";
 import { chooseFromMenu } from "./fixtures/menu";
 import { test } from "./fixtures/tab";
-import { loadPage } from "./fixtures/page";
+import { loadPage, presentDeck } from "./fixtures/page";
+import { expectQrCode } from "./fixtures/qr-code";
 
 const positionOf = (page: Page): Promise<string> =>
   page.locator("[data-moment]").evaluate(({ dataset }) => `${dataset["moment"]}/${dataset["slideStep"]}`);
@@ -27,6 +28,12 @@ test("Teach presents a lecture, whose address survives a reload in another langu
   await chooseFromMenu(page, "lectures", "Services and networking");
   await expect(page.locator("[data-slide-title]")).toHaveText("Services and networking");
   await pressUntil(page, '[data-moment="2"]');
+  const root = page.locator("html");
+  const themes = (await root.getAttribute("data-theme")) === "dark" ? ["light", "dark"] : ["dark", "light"];
+  for (const theme of themes) {
+    await page.keyboard.press("t");
+    await expect(root).toHaveAttribute("data-theme", theme);
+  }
   await expect(page).toHaveURL(/\?lecture=networking&slide=3\b/);
   const title = (await page.locator("[data-slide-title]").textContent()) ?? "";
   await page.goto(`${page.url()}&lang=de`);
@@ -89,6 +96,27 @@ test("the saved homework of a lecture assigns its incidents, and its links open 
   const incident = await opened;
   await expect(incident.locator('[data-incident="19"]')).toBeVisible();
   await Promise.all([incident.close(), home.close()]);
+});
+
+test("a homework slide gets a QR code from the address in its field, and the browser keeps that", async ({
+  page,
+}) => {
+  const deck =
+    "---\nkind: deck\n---\n## Homework\n\n[One](./?lesson=05-a-rolling-update), [two](./?lesson=44-etcd)\n";
+  await presentDeck(page, deck);
+  const [slide, note] = [page.locator("[data-slide-body]"), page.locator("[data-homework-page]")];
+  const field = slide.getByLabel("Address of your hosted copy");
+  await field.fill("http://localhost:8080/");
+  await field.press("Enter");
+  await expect(field).toHaveAccessibleDescription(/that other computers can open/);
+  await expect(note).toContainText("Get the homework file from your teacher");
+  await field.fill("https://example.org/kubarium");
+  await field.press("Enter");
+  await expect(note.getByRole("link")).toHaveText("example.org/kubarium/?assign=5,44");
+
+  await presentDeck(page, deck);
+  await expect(note.getByRole("link")).toHaveText("example.org/kubarium/?assign=5,44");
+  await expectQrCode(slide, "https://example.org/kubarium/?assign=5,44");
 });
 
 test("a traced request moves no pod, and is one line on a slide that hides the rules", async ({ page }) => {

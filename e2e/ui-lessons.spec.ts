@@ -19,6 +19,31 @@ const panel = (page: Page) => page.locator(".lesson");
 /** Without the director, captions do not slow playback. */
 const hurry = (page: Page) => page.evaluate(() => window.kubarium.setPace({ mode: "speed", speed: 5 }));
 
+/** The list and the printout of the course "45 minutes". */
+async function expectCoursePlan(page: Page): Promise<void> {
+  const lessons = [
+    ["0:00", "Replicas and self-healing", 4],
+    ["0:04", "Container restarts", 3],
+    ["0:07", "From kubectl to a running pod", 5],
+    ["0:12", "Rolling updates", 5],
+    ["0:17", "Worker failure", 5],
+    ["0:22", "Losing the etcd quorum", 6],
+  ] as const;
+  await expect(panel(page).locator("[data-lessons] > li")).toHaveText(
+    lessons.map(([, title]) => new RegExp(title)),
+  );
+  const plan = page.locator("[data-printed] > .plan");
+  await expect(plan.locator("h1")).toHaveText("Intro in 45 minutes 6 lessons, 0:28 h");
+  await expect(plan.locator("h2")).toContainText(lessons.map((lesson) => `${lesson.join(" ")} min`));
+  const first = plan.locator("section").first();
+  await expect(first.locator("li")).toHaveText([
+    /^☐ Two pods/,
+    /^☑ Three pods, and one/,
+    /^☐ Three pods with/,
+  ]);
+  await expect(first).toContainText(/misconception: Deleting a pod.*You delete one.*This online shop has/s);
+}
+
 test("a lesson waits for a guess, detects the completed task, and shows the explanation", async ({
   page,
 }) => {
@@ -42,8 +67,9 @@ test("a lesson waits for a guess, detects the completed task, and shows the expl
 
   // The course plan prints on one page.
   await panel(page).getByLabel("Filter").selectOption("45 minutes");
-  await page.evaluate(() => (window.print = () => undefined));
+  await page.evaluate(() => (window.print = () => void (document.body.dataset["printed"] = "true")));
   await panel(page).getByRole("button", { name: "Print the course plan" }).click();
+  await expectCoursePlan(page);
   const paper = await page.pdf({ format: "A4" });
   expect(paper.toString("latin1").match(/\/Type\s*\/Page\b/g)).toHaveLength(1);
 

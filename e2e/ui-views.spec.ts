@@ -38,7 +38,7 @@ test("the address names the view, and a handout opens the run in it", async ({ p
   const handout = await page.context().newPage();
   await page.bringToFront();
   await handout.setContent(String(await exported(page, "Handout")));
-  await expect(handout.getByRole("listitem").first()).toContainText("worker-1 lost power.");
+  await expect(handout.getByRole("listitem").first()).toHaveText(/^00:00\.0 worker-1 lost power\./);
   await expect(handout.locator("li", { hasText: "NotReady" }).locator("img").first()).toBeVisible();
   const link = await handout.getByRole("link", { name: "Open this run" }).getAttribute("href");
   await handout.goto(onTestServer(link ?? ""));

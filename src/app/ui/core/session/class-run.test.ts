@@ -4,6 +4,7 @@ import {
   elapsedInClass,
   endClassIfIdle,
   noteClassActivity,
+  restartTimer,
   shareSecrets,
   slidePresented,
   startNewClass,
@@ -25,6 +26,17 @@ it("has a timer for each deck, within one class", () => {
   slidePresented("containers", 1, false);
   vi.advanceTimersByTime(10 * MINUTE);
   slidePresented("helm", 0, true);
+  expect(elapsedInClass()).toBe(0);
+  slidePresented("containers", 1, true);
+  expect([elapsedInClass(), classId()]).toEqual([10 * MINUTE, id]);
+});
+
+it("restarts only the presented deck's timer, within the same class", () => {
+  const id = classId();
+  slidePresented("containers", 1, true);
+  slidePresented("helm", 1, true);
+  vi.advanceTimersByTime(10 * MINUTE);
+  restartTimer();
   expect(elapsedInClass()).toBe(0);
   slidePresented("containers", 1, true);
   expect([elapsedInClass(), classId()]).toEqual([10 * MINUTE, id]);
