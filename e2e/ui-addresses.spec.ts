@@ -11,6 +11,13 @@ test("marks the stale rules of a node whose kube-proxy is frozen, but not at an 
   await page.getByRole("button", { name: "View", exact: true }).click();
   await page.locator("[data-action=addresses]").click();
   await expect(page.locator("[data-service-rule]")).toHaveCount(9);
+  const { hosts, pods } = await page.evaluate(() => window.kubarium.scene());
+  const pod = Object.values(pods).find(
+    ({ node, namespace }) => node === "worker-2" && namespace === "default",
+  )!;
+  const node = page.locator('.addressed-node[data-end="worker-2/"]');
+  await expect(node.locator("[data-ip]")).toHaveText([hosts["worker-2"]!.ip, pod.ip]);
+  await expect(node.locator(".pod-range")).toHaveText(`pods ${pod.ip.replace(/\d+$/, "0/24")}`);
   await runFor(page, 2);
   const before = await page.evaluate(async () => {
     const { time } = window.kubarium.scene();

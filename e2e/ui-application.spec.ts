@@ -3,6 +3,7 @@
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { onHost, open, runFor } from "./fixtures/page";
+import { shell } from "./fixtures/shell";
 import { test } from "./fixtures/tab";
 import { workloadsButton } from "./fixtures/workloads";
 
@@ -39,6 +40,12 @@ test("the failure of db spreads to its callers, moves no card, and can be follow
   await page.getByRole("button", { name: /^api → db/ }).press("Enter");
   await expect(page.locator("#stage")).toHaveAttribute("data-view", "machines");
   expect(await page.evaluate(() => window.kubarium.save())).toContain('"tcp://db:6379"');
+
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("r");
+  await headline.getByRole("button").click();
+  await expect(page.locator(".tour")).toHaveAttribute("data-trace", "2");
+  await expect(page.locator(".tour-strip")).toContainText(/api-\w+ → db:6379/);
 });
 
 test("a request moves to the pod that served it, and a wrong port can be edited from its line", async ({
@@ -64,4 +71,25 @@ test("a request moves to the pod that served it, and a wrong port can be edited 
   expect(await faults(page, "#stage")).toEqual([]);
   await page.locator("[data-link-reason] button").press("Enter");
   await expect(page.locator("[data-column=targetPort]")).toBeFocused();
+});
+
+test("users are sent to another Service, and its rate and its line each follow a request to it", async ({
+  page,
+}) => {
+  await open(page);
+  await shell(page, "kubectl expose deployment web --name=shop --type=NodePort --port=80 --target-port=8080");
+  await page.locator('[data-service="default/shop"]').click();
+  await page.getByRole("button", { name: "Send users here" }).click();
+  await page.locator(".transport .undo", { hasText: "users" }).waitFor();
+  await runFor(page, 12);
+  const rate = page.getByTitle("Follow a request from Users to shop");
+  const line = page.locator('[data-link-to="Service/default/shop"] .hit-area');
+  for (const [index, part] of [rate, line].entries()) {
+    await page.keyboard.press("r");
+    await part.dispatchEvent("click");
+    await expect(page.locator(".tour")).toHaveAttribute("data-trace", `${index + 1}`);
+    await expect(page.locator(".tour-strip")).toContainText("→ shop");
+    await page.keyboard.press("Escape");
+    await expect(page.locator(".tour")).toHaveCount(0);
+  }
 });

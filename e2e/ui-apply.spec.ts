@@ -34,6 +34,9 @@ test("the views show the workload that fails after an apply, unless the user has
   await apply(page, "a", [PAY, deployment("api", "default"), deployment("front", "pay", ["false"])]);
   await runFor(page, 25);
   await expect(namespace).toHaveValue("pay");
+  await page.locator("[data-menu=problems]").click();
+  await expect(page.locator("[data-problem=pods]")).toContainText(/^front: 1 pod is crashing.*code 1/);
+  await page.keyboard.press("Escape");
   await show("Machines");
   await expect(card).toHaveAttribute("data-workload", "Deployment/pay/front");
   await show("Loops");
@@ -59,11 +62,13 @@ test("on a phone, rejected objects stay beside the status until they are dismiss
   await runFor(page, 20);
   const button = page.locator("[data-menu=rejected]");
   await expect(button).toBeInViewport({ ratio: 1 });
+  await expect(button).toHaveText("2 rejected");
   await expect(page.getByRole("status").filter({ hasText: "2 rejected" })).toHaveCount(1);
   await page.keyboard.press("Tab");
   await button.focus();
   await page.keyboard.press("Enter");
   await expect(page.locator("[data-rejected=Deployment]")).toContainText('namespaces "pay" not found');
+  await expect(page.locator("[data-rejected] b")).toHaveText(["Widget pay", "Deployment pay/front"]);
   expect(await faults(page, "[role=menu]")).toEqual([]);
   await page.keyboard.press("End");
   await expect(page.locator("[data-action=dismiss-rejected]")).toBeFocused();

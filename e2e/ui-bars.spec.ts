@@ -144,6 +144,24 @@ test("menus show system pods, open a course, and return the keyboard's focus", a
   await page.keyboard.press("Escape");
   await expect(cluster).toBeFocused();
 
+  await test.step("the icons open Search and Help, and the legend lists each sign under its heading", async () => {
+    const dialog = page.getByRole("dialog");
+    await page.getByRole("button", { name: "Search", exact: true }).click();
+    await expect(dialog.getByRole("combobox")).toBeFocused();
+    await page.keyboard.press("Escape");
+    await page.getByRole("button", { name: "Help", exact: true }).click();
+    await dialog.getByRole("tab", { name: "Shortcuts" }).click();
+    await expect(dialog).toContainText(/Ctrl\+K/);
+    await page.keyboard.press("Escape");
+    await chooseFromMenu(page, "view", "Legend");
+    const legend = page.locator("[data-legend]");
+    await expect(legend.getByRole("list", { name: /^Pods/ }).getByRole("listitem").first()).toContainText(
+      "Filled: ready.",
+    );
+    await legend.getByRole("button", { name: "Close" }).click();
+    await expect(legend).toHaveCount(0);
+  });
+
   await chooseFromMenu(page, "learn", "Incidents");
   await page.getByRole("button", { name: "Written incidents" }).click();
   await expect(page.locator(".lesson").getByRole("combobox")).toHaveValue("Incidents");

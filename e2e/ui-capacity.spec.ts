@@ -41,6 +41,7 @@ test("workers show capacity, taints, labels and why a pod does not fit, in every
   const expectPlacement = async (): Promise<void> => {
     await expect(bars).toHaveCount(6);
     await expect(page.locator('[data-capacity="worker-1/cpu"]')).toContainText(/3\.\d+( of |\/)4/);
+    await expect(page.locator('[data-capacity="worker-1/memory"]')).toContainText(/0\.\d+( of |\/)8/);
     await expect(page.locator("[data-host=worker-3] [data-taint=gpu]")).toContainText("gpu:NoSchedule");
     await expect(page.locator("[data-host=worker-2] [data-label=disk]")).toContainText("disk=ssd");
     await expect(page.locator("[data-rejection=worker-1]")).toContainText("Insufficient cpu");
@@ -50,6 +51,8 @@ test("workers show capacity, taints, labels and why a pod does not fit, in every
   await expect(page.locator("[data-rejection]")).toHaveCount(0);
   await page.locator(".waiting [data-pod]").click();
   await expectPlacement();
+  const filled = page.locator('[data-capacity="worker-1/cpu"] .bar > b');
+  await expect(filled).toHaveAttribute("style", /width: [78]\d/);
 
   await page.keyboard.press("v");
   await expect(page.locator("#outline")).toContainText("requests 3 CPU");

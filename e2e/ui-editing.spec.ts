@@ -268,6 +268,9 @@ test("edits the YAML of an object from the Objects view, restarts it, and delete
   for (const key of ["End", "Backspace", "["]) await page.keyboard.press(key);
   await expect(page.getByText(/This is not valid YAML/)).toBeVisible();
   for (const key of ["Backspace", "2"]) await page.keyboard.press(key);
+  // In an editor, a clicker's key moves the cursor.
+  await page.keyboard.press("PageUp");
+  await expect(page.locator(".cm-activeLine")).not.toContainText("replicas: 2");
   await user.apply("kubectl replace -f -", "deployment.apps/web replaced");
   await page.locator("[data-inspector]").getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "Machines" }).click();

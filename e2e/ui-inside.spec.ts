@@ -153,6 +153,9 @@ test("an inside view opens by button, Enter, How? and URL, and closes with Esc a
   const view = page.locator(".opened");
   await expect(view).toHaveAttribute("data-component", "worker-2/kubelet");
   await page.keyboard.press("Escape");
+  await page.locator('[data-process="worker-1/kube-proxy"]').dblclick();
+  await expect(view).toHaveAttribute("data-component", "worker-1/kube-proxy");
+  await page.keyboard.press("Escape");
   const standby = page.locator("[data-process$=kube-scheduler][data-role=standby]").first();
   await standby.click();
   await page.getByRole("button", { name: "Look inside" }).click();

@@ -106,6 +106,16 @@ inOwnTab("a clicker blanks a question, steps from any panel, and resumes after E
   await expect.poll(isFullScreen).toBe(false);
   await chooseFromMenu(page, "lectures", "Kubernetes architecture");
   expect(await positionOf(page)).toBe("5/4");
+
+  // After an action in the user's own cluster, F5 is the browser's again.
+  await page.keyboard.press("Escape");
+  await expect(page.locator("[data-moment]")).toHaveCount(0);
+  await page.locator("[data-power=worker-1]").click();
+  await expect(page.locator("section[data-host=worker-1]")).toHaveAttribute("data-actual", "off");
+  const isLeftToBrowser = await page.evaluate(() =>
+    document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "F5", bubbles: true, cancelable: true })),
+  );
+  expect(isLeftToBrowser).toBe(true);
 });
 
 test("opens a step by its address, and offers actions while it follows a request", async ({ page }) => {

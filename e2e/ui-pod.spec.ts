@@ -123,6 +123,15 @@ test("keeps a deleted pod, offers its replacement, and closes with Back", async 
   await expect(page.locator("[data-span=grace]")).toBeVisible();
   await page.locator("[data-action=open-replacement]").click();
   await expect(page.locator("[data-pod-status]")).toHaveText("Running · 1/1 ready");
+  const leak = page.getByRole("button", { name: "Leak memory web" });
+  await leak.click();
+  await runFor(page, 2);
+  await expect(page.locator(HEADLINE)).toContainText(/web leaks \d+Mi of memory per second/);
+  await expect(leak).toHaveAttribute("aria-disabled", "true");
+  await page.getByRole("button", { name: "Crash web" }).click();
+  await runFor(page, 20);
+  await expect(page.locator("[data-container=web]")).toContainText(/Last exit: Crashed/);
+  await expect(leak).toHaveAttribute("aria-disabled", "false");
   await page.goBack();
   await expect(page.locator("section[data-host=worker-2]")).toBeVisible();
 });

@@ -107,6 +107,46 @@ test("while presenting, the bottom bar switches the view", async ({ page }) => {
   await expect(page.locator("#stage")).toHaveAttribute("data-view", "loops");
 });
 
+test("presenting keeps the display awake, and has keys for the spotlight, the theme and the map", async ({
+  page,
+}) => {
+  await open(page, "/?theme=dark");
+  const locks = await page.evaluateHandle(() => {
+    const log: string[] = [];
+    const lock = { released: false, release: () => Promise.resolve(log.push("release")) };
+    const request = (type: string): Promise<object> => Promise.resolve(lock).finally(() => log.push(type));
+    Object.defineProperty(navigator, "wakeLock", { value: { request } });
+    return log;
+  });
+  await page.keyboard.press("p");
+  await expect.poll(() => locks.jsonValue()).toEqual(["screen"]);
+
+  const spotlight = page.locator(".spotlight");
+  await page.keyboard.down("s");
+  await spotlight.waitFor();
+  await settled(page);
+  await page.mouse.move(300, 200);
+  await expect(spotlight).toHaveAttribute("style", "--x: 300px; --y: 200px;");
+  await page.keyboard.up("s");
+  await expect(spotlight).toHaveCount(0);
+
+  for (const theme of ["light", "dark"]) {
+    await page.keyboard.press("t");
+    await expect(page.locator("html")).toHaveAttribute("data-theme", theme);
+  }
+
+  const hint = page.locator(".key-hint");
+  await page.keyboard.press("5");
+  await expect(hint).toHaveText("Shift+arrow keys: move · Shift+F10: actions · Enter: open");
+  await page.keyboard.press("ArrowLeft");
+  await expect(page.locator("section[data-host=worker-2] .name")).toBeFocused();
+  await page.keyboard.press("Shift+ArrowRight");
+  await expect(page.locator("[data-power=worker-2]")).toBeFocused();
+  await expect(hint).toHaveText("Shift+arrow keys: move");
+  await page.keyboard.press("p");
+  await expect.poll(() => locks.jsonValue()).toEqual(["screen", "release"]);
+});
+
 for (const workers of [12, 30])
   test(`with ${workers} workers, pods stay large and every power button shows`, async ({ page }) => {
     await open(page, `/?present=1&controlPlane=dedicated&workers=${workers}`);

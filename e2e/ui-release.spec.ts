@@ -18,6 +18,10 @@ test("one click releases, breaks or rolls back, and Undo takes it back", async (
     await runFor(page, 40);
   };
 
+  await expect(button("release")).toHaveAttribute(
+    "title",
+    "kubectl set image deployment/web web=kubarium/web:2.0",
+  );
   await press("release", "set image");
   await expect(pods("2.0")).toHaveCount(3);
   await expect(pods("1.0")).toHaveCount(0);
@@ -38,10 +42,33 @@ test("one click releases, breaks or rolls back, and Undo takes it back", async (
   await expect(pods("broken")).toHaveCount(1);
 
   await button("more-releases").click();
-  await page.getByRole("menuitem", { name: /Autoscale/ }).click();
+  const autoscale = page.getByRole("menuitem", { name: /Autoscale/ });
+  await expect(autoscale).toContainText("kubectl autoscale deployment/web --min=3 --max=10 --cpu=50%");
+  await autoscale.click();
   await runFor(page, 60);
   await expect(button("toggle-autoscaler")).toHaveAttribute("aria-pressed", "true");
   await expect(page.locator("[data-cpu-usage]")).toContainText("target 50 %");
+
+  // The tick at the target is in the middle of a pod's bar.
+  const bar = pods("2.0")
+    .first()
+    .getByRole("img", { name: /^CPU \d+ %, target 50 %$/ });
+  const usage = Number(await bar.getAttribute("data-pod-cpu"));
+  expect(usage).toBeGreaterThan(0);
+  await expect(bar).toHaveAttribute("style", `--usage: ${usage}%;`);
+  await expect(bar).not.toHaveAttribute("data-over");
+
+  await page.keyboard.press("r");
+  const charts = page.getByRole("button", { name: "Autoscaling" });
+  await charts.click();
+  await expect(page).toHaveURL(/view=autoscaling/);
+  await expect(page.locator("[data-chart] header")).toHaveText([
+    /^Traffic\d+ \/s$/,
+    /^CPU usage/,
+    /^Replicas of web3/,
+  ]);
+  await charts.click();
+  await expect(page.locator("[data-call]")).toHaveText([/users → web/]);
 });
 
 /** Runs a command, and stops before its effect is complete. */

@@ -31,6 +31,12 @@ test("a request from users takes one press per hop, and ends with the response",
   expect(count).toBeLessThanOrEqual(6);
   await page.keyboard.press("PageDown");
   await expect(page.locator("[data-address=to] mark")).toHaveText(/^10\.244\..*:8080$/);
+  await expect(page.locator("[data-address=to]")).toHaveText(/^[\d.]+:3\d{4} → \S+ nodePort → targetPort$/);
+  await expect(page.locator("[data-address=from]")).toHaveText(/:32768 → \S+ so the response returns here$/);
+  const node = await page.locator("[data-rules][data-lit]").getAttribute("data-rules");
+  await tour.locator("[data-look-inside]").click();
+  await expect(page.locator(".opened")).toHaveAttribute("data-component", `${node}/kube-proxy`);
+  await page.keyboard.press("Escape");
   await expect(page.locator("[data-rules][data-lit]")).toHaveCount(1);
   await expect(page.locator("[data-rules][data-lit] [data-service-rule][data-matched]")).toHaveCount(1);
   await expect(page.locator("[data-leg=current], [data-leg=next]")).toHaveCount(2);
@@ -40,6 +46,15 @@ test("a request from users takes one press per hop, and ends with the response",
   await page.keyboard.press("PageDown");
   await expect(tour).toHaveCount(0);
   await expect(entry).toContainText("Service web");
+
+  const [trace, newest] = await page.evaluate(async () => [
+    await window.kubarium.trace({ from: "worker-1", url: "tcp://203.0.113.10:81" }),
+    window.kubarium.scene().lastTrace,
+  ]);
+  expect(trace).toMatchObject({ id: 2, from: "worker-1", ok: false });
+  expect(newest).toEqual(trace);
+  const malformed = page.evaluate(() => window.kubarium.trace({ from: "users", url: "ftp://web" }));
+  await expect(malformed).rejects.toThrow(/http/);
 });
 
 test("a wrong targetPort is found and fixed without the terminal", async ({ page }) => {
@@ -49,6 +64,7 @@ test("a wrong targetPort is found and fixed without the terminal", async ({ page
   await showLastStop(page);
   await expect(page.locator(".tour")).toHaveAttribute("data-cause", "not-listening");
   await expect(page.locator("[data-fact=openPorts]")).toHaveText("8080");
+  await expect(page.locator(".tour [data-check]")).toHaveText("Service web: spec.ports[0].targetPort");
   await page.locator("[data-edit-cause]").click();
   await expect(page.locator("[data-column=targetPort]")).toBeFocused();
   await page.keyboard.type("8080\n");
@@ -69,8 +85,24 @@ test("a pod's form rejects a malformed URL, and its request shows CoreDNS", asyn
   await expect(page.locator("[data-fact=tried]")).toContainText("web.default.svc.cluster.local");
   const coreDns = page.locator("section[data-host] [data-pod*=coredns]:visible");
   await expect(coreDns).toHaveCount(1);
+
+  const [form, from] = [page.locator("[data-request-form]"), page.locator("[data-field=from]")];
+  await page.locator("[data-change-request]").click();
+  await expect(url).toHaveValue("http://web/");
+  await expect(from).toHaveValue(/^default\/web-/);
+  await form.getByRole("button", { name: "Cancel" }).click();
+  await expect(form).toHaveCount(0);
+  await expect(coreDns).toHaveCount(1);
   await page.keyboard.press("Escape");
   await expect(coreDns).toHaveCount(0);
+
+  await sendFrom(page, "section[data-host] [data-pod*=web-]");
+  await from.selectOption("worker-2");
+  await expect(page.locator("[data-suggestion]")).toHaveText([/ClusterIP$/, /LoadBalancer$/, /NodePort$/]);
+  await page.locator("[data-suggestion]").first().click();
+  await form.getByRole("button", { name: "Send" }).click();
+  await expect(page.locator(".tour-strip")).toContainText("worker-2 → web");
+  await expect(page.locator(".tour-card h3")).toHaveText("Service rules on worker-2");
 });
 
 test("Follow it tours a typed curl, and a link opens the same stop", async ({ page }) => {

@@ -2,7 +2,7 @@
 // Covers: app/ui/panels/what-if
 import { expect } from "@playwright/test";
 import { test } from "./fixtures/tab";
-import { loadPage } from "./fixtures/page";
+import { loadPage, open, SECOND, settled } from "./fixtures/page";
 
 test("a numeric What if takes a guess, shows each value's result, and opens one scenario", async ({
   page,
@@ -17,6 +17,12 @@ test("a numeric What if takes a guess, shows each value's result, and opens one 
   await expect(futures).toHaveCount(6);
   await expect(page.getByText(/^You predicted 5 min\. It took/)).toBeVisible();
   await expect(futures.first()).toContainText("It has one replica.");
+  await page.getByRole("button", { name: "As a table" }).click();
+  await expect(page.locator(".scenarios tbody tr").first().getByRole("cell")).toHaveText([
+    /It has one replica\./,
+    "web: 0",
+  ]);
+  await page.getByRole("button", { name: "As a chart" }).click();
   await futures.first().getByRole("button").press("Enter");
   await expect(page.locator("section[data-actual=off]")).toHaveCount(1);
   const web = await page.evaluate(() =>
@@ -49,4 +55,21 @@ test("a numeric field in the inspector opens What if for that field", async ({ p
     page.getByRole("heading", { name: "What if web had a different probe interval" }),
   ).toBeVisible();
   await expect(page.getByText("one replica of web hangs")).toBeVisible();
+});
+
+test("a click on a scenario's timeline shows that time, and Z returns", async ({ page }) => {
+  await open(page, "/?masters=1&workers=1&controlPlane=dedicated");
+  const now = (): Promise<number> => page.evaluate(() => window.kubarium.scene().time);
+  const before = await now();
+  await page.keyboard.press("q");
+  const strip = page.locator(".scenarios:not([data-busy]) .scenario-strip");
+  const { width, height } = (await strip.boundingBox())!;
+  await strip.click({ position: { x: width / 5, y: height / 2 } });
+  const worker = page.locator("section[data-host=worker-1]");
+  await expect(worker).toHaveAttribute("data-actual", "off");
+  await settled(page);
+  // A scenario lasts ten minutes.
+  expect(((await now()) - before) / (60 * SECOND)).toBeCloseTo(2, 1);
+  await page.keyboard.press("z");
+  await expect(worker).toHaveAttribute("data-actual", "on");
 });

@@ -159,8 +159,18 @@ test("shows the common actions in the selection's card, and a double click runs 
     "Commands",
     "",
   ]);
+  const lines = bar.locator("[data-shell-line]");
+  for (const shown of [["Delete: kubectl delete pod web-6d4cf56db6-x7k2p"], []]) {
+    await bar.getByRole("button", { name: "Commands" }).click();
+    await expect(lines).toHaveText(shown);
+  }
   await bar.getByRole("button", { name: "More" }).click();
   await expect(page.getByRole("menuitem", { name: /YAML/ })).toBeVisible();
+  await page.getByRole("menuitem", { name: /^Leak memory/ }).click();
+  const command = { type: "leak-memory", namespace: "default", pod: "web-6d4cf56db6-x7k2p" };
+  expect(await sent(page)).toContainEqual({ t: "command", byUser: true, command });
+  await bar.getByRole("button", { name: "Deselect" }).click();
+  await expect(bar).toBeHidden();
 });
 
 test("a node's shortcut focuses it, and the search finds actions for unselected objects", async ({
@@ -270,6 +280,16 @@ test("the inspector opens on a double click and closes with Escape", async ({ pa
   await expect(inspector.locator("[data-yaml]")).toContainText("kind: Deployment");
   await inspector.getByRole("tab", { name: "Events" }).click();
   await expect(inspector).toContainText("Scaled up");
+  // In a panel, no character is a shortcut, but Space, Ctrl+Z and Ctrl+K are.
+  await inspector.getByRole("tabpanel").focus();
+  for (const key of ["z", "l", "Space", "Control+z", "Control+k"]) await page.keyboard.press(key);
+  await expect(page.getByRole("dialog").getByRole("combobox")).toBeFocused();
+  await page.keyboard.press("Escape");
+  await expect(page.locator("[role=dialog], [data-legend]")).toHaveCount(0);
+  expect((await sent(page)).flatMap(({ t }) => (t === "pause" || t === "undo" ? t : []))).toEqual([
+    "pause",
+    "undo",
+  ]);
   await page.keyboard.press("Escape");
   await expect(inspector).toBeHidden();
 });
@@ -397,6 +417,10 @@ test("groups the pods of a large cluster and shows counts", async ({ page }) => 
   await expect(page.locator("[data-host=worker-2]")).toHaveAttribute("data-actual", "off");
   await expect(page.getByText("70/70 ready")).toBeVisible();
   await expect(page.locator("[data-pod]")).toHaveCount(1);
+  await page.locator("[data-host=worker-70]").click();
+  await page.locator(".rack [data-power=worker-70]").press("Enter");
+  const command = { type: "power-off", host: "worker-70" };
+  expect(await sent(page)).toContainEqual({ t: "command", byUser: true, command });
 });
 
 test("offers recovery after the simulation crashes", async ({ page }) => {

@@ -15,9 +15,14 @@ test("the status lists problems, and each selects its subject", async ({ page })
   await status.focus();
   await page.keyboard.press("Enter");
   await expect(page.locator("[data-problem=pods]").first()).toContainText("is down, but reported Ready");
+  const items = page.locator("[data-problem]");
+  await expect(items.first()).toHaveText(/^worker-2 is down/);
+  await expect(page.locator("[data-problem=pods]").first()).toHaveText(/^As a result: /);
+  await expect(status).toContainText(`+${(await items.count()) - 1} more`);
   expect(await faults(page, "[role=menu]")).toEqual([]);
   await page.locator("[data-problem=node-down]").click();
   await expect(page.locator("[data-inspector]")).toContainText("worker-2");
+  await expect(page.getByRole("tabpanel", { name: "Why" })).toContainText("worker-2 has no power.");
 });
 
 test("without the actual state, the status uses only what the API reports", async ({ page }) => {

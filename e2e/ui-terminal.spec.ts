@@ -137,6 +137,11 @@ test("Tab completes programs, kinds, names and files; the history can be walked 
   await expect(row(page, /\(search\)`deploy': kubectl get deployments?/)).toHaveCount(1);
   await page.keyboard.press("Enter");
   await expect(row(page, /^web\s+3\/3/)).toHaveCount(2);
+  // At the prompt, Ctrl+K cuts the line instead of opening Search.
+  await page.keyboard.type("cut echo ");
+  for (const key of "waykyey") await page.keyboard.press(`Control+${key}`);
+  await run(page, "");
+  await expect(row(page, /^cut cut\s*$/)).toHaveCount(1);
 });
 
 test("a command updates the stage, and Undo reverts it together with later input", async ({ page }) => {

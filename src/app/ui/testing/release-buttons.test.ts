@@ -16,12 +16,17 @@ vi.stubGlobal("matchMedia", () => ({ matches: true }));
 vi.stubGlobal("requestAnimationFrame", () => 0);
 
 const WEB = "Deployment/default/web";
+const ENTITY = { kind: "workload", id: WEB } as const;
 const lines: string[] = [];
 onKubectlNotes((line) => lines.push(line));
 
 const workload = (id = WEB) => currentScene()!.workloads[id]!;
 const buttons = (id = WEB) => releaseButtonsOf(workload(id), contextOf({ kind: "workload", id }));
 const labels = (room = 99) => fitButtons(workload(), buttons(), room).shown.map(({ label }) => label);
+const commandOf = (id: string, context = contextOf(ENTITY)) =>
+  buttons()
+    .find((button) => button.id === id)
+    ?.action.kubectl?.(context);
 const pass = (seconds: number) =>
   send({ t: "run-until", time: useCluster.getState().clock.time + seconds * 1e6 });
 
@@ -59,7 +64,7 @@ it("releases, breaks, rolls back and autoscales, and fails requests only without
 
   expect(await press("release")).toBe("kubectl set image deployment/web web=kubarium/web:2.0");
   expect(labels().slice(0, 3)).toEqual(["Remove preStop", "Roll back to 1.0", "Release 3.0"]);
-  await press("release-broken");
+  expect(await press("release-broken")).toBe("kubectl set image deployment/web web=kubarium/web:broken");
   expect(groups()).toEqual(["2.0 3", "broken 1"]);
   expect(labels()).toEqual(["Roll back to 2.0"]);
   expect(buttons().find(({ id }) => id === "release")?.labels).toEqual(["Release 3.0"]);
@@ -73,11 +78,21 @@ it("releases, breaks, rolls back and autoscales, and fails requests only without
   expect(currentScene()!.traffic.failures ?? 0).toBe(failures);
   await press("release");
   expect(currentScene()!.traffic.failures).toBeGreaterThan(failures);
+  expect(buttons()[0]?.labels).toEqual(["Add preStop"]);
+  expect(commandOf("toggle-pre-stop")).toContain('"lifecycle":{"preStop":{"sleep":{"seconds":5}}}');
 
-  await press("toggle-autoscaler", 1);
+  expect(await press("toggle-autoscaler", 1)).toBe(
+    "kubectl autoscale deployment/web --min=3 --max=10 --cpu=50%",
+  );
   expect(workload().autoscaler).toMatchObject({ min: 3, cpu: { target: 50 } });
   await press("toggle-autoscaler", 1);
   expect(workload().autoscaler).toBeUndefined();
+
+  const scene = currentScene()!;
+  const scaled = { ...scene, workloads: { [WEB]: { ...workload(), want: 12 } } };
+  expect(commandOf("toggle-autoscaler", { ...contextOf(ENTITY), scene: scaled })).toContain(
+    "--min=3 --max=12 ",
+  );
 }, 60_000);
 
 it("asks for the next version of an image that it does not know", async () => {

@@ -116,6 +116,17 @@ it.each([12, 30])("folds the masters above %i workers on a projector, without sm
   expect(failed.notice!.h).toBeGreaterThanOrEqual(34);
 });
 
+it.each([
+  [false, 8, "card"],
+  [false, 9, "small"],
+  [true, 20, "card"],
+  [true, 21, "small"],
+  [true, 60, "small"],
+  [true, 61, "rack"],
+])("chooses the form of workers by their number: large screen %s, %i workers", (isNear, workers, mode) => {
+  expect(testStageGeometry({ area: { w: 2400, h: 1300 }, isNear, workers }).workerMode).toBe(mode);
+});
+
 it("leaves room for a label of one line on each wire between the rows of a projector", () => {
   const { busY, rows, hosts, services } = testStageGeometry({ area: WHOLE_PROJECTOR });
   const balancer = hosts.get("load-balancer")!;

@@ -6,7 +6,7 @@ import { SECOND } from "../../../../../machine/kernel/time";
 import { ClusterHarness } from "../../../../../testing/harness/cluster-harness";
 import { KubectlStation } from "../../../../../testing/harness/kubectl";
 import type { Scene } from "../../../../worker/protocol/protocol";
-import { defaultRequest } from "../../../core/actions/default-request";
+import { defaultRequest, suggestUrls } from "../../../core/actions/default-request";
 import { addressOwners, requestStops, type RequestStop } from "./request-stops";
 import { TraceMap } from "./trace-map";
 
@@ -38,6 +38,9 @@ function send({ from, url }: TraceRequest): RequestTrace {
 
 const stopsOf = (trace: RequestTrace): readonly RequestStop[] =>
   requestStops(trace, new TraceMap(trace, scene.pods).nameOf);
+/** The rows that the stop's card shows. */
+const factsOf = (stop: RequestStop | undefined): Record<string, string | undefined> =>
+  Object.fromEntries(stop?.facts.filter(([, value]) => value) ?? []);
 const requestTo = (id: string): TraceRequest => defaultRequest({ scene, entity: { kind: "service", id } });
 
 it.each([
@@ -107,4 +110,82 @@ it("resolves a packet's source IP to the client pod, or to the node after SNAT",
   expect(sourceAtPod(send({ from: CLIENT, url: "http://web/" }))).toBe(CLIENT);
   const external = send(requestTo("default/node"));
   expect(sourceAtPod(external)).toBe(external.hops[0]?.host);
+});
+
+it("suggests the URLs that each kind of source can call", () => {
+  const urlsFrom = (from: string): string[] =>
+    suggestUrls(scene, from).map(({ via, url }) => `${via} ${url}`);
+  const { clusterIP } = scene.services["default/internal"]!;
+  expect(urlsFrom(CLIENT)).toEqual(
+    expect.arrayContaining([
+      "ClusterIP http://web/",
+      "ClusterIP http://internal:81/",
+      "headless http://headless:8080/",
+    ]),
+  );
+  expect(urlsFrom("other/client")).toContain("ClusterIP http://internal.default:81/");
+  expect(urlsFrom("worker-1")).toContain(`ClusterIP http://${clusterIP}:81/`);
+  const nodePort = expect.stringMatching(`^NodePort http://${scene.hosts["worker-1"]?.ip}:3[0-9]{4}/$`);
+  expect(urlsFrom("users").toSorted()).toEqual([
+    "Ingress http://shop.example/cart",
+    "LoadBalancer http://203.0.113.10/",
+    nodePort,
+    nodePort,
+  ]);
+});
+
+it.each([
+  ["443/TCP", ["https://web/"]],
+  ["6379/TCP", ["tcp://web:6379"]],
+  ["53/UDP,8080/TCP", ["http://web:8080/"]],
+])("takes the scheme of a suggestion from the Service's ports: %s", (ports, urls) => {
+  const services = { "default/web": { ...scene.services["default/web"]!, ports } };
+  expect(suggestUrls({ ...scene, services }, CLIENT).map(({ url }) => url)).toEqual(urls);
+});
+
+it("shows the addresses and the facts of each hop of a request", () => {
+  const [dns, rules, ...rest] = stopsOf(send({ from: CLIENT, url: "http://internal:81/" }));
+  const [pod, response] = rest.slice(-2);
+  const { clusterIP } = scene.services["default/internal"]!;
+  const served = Object.values(scene.pods).find(({ ip }) => `${ip}:8080` === rules?.after.destination)!;
+  const client = Object.values(scene.pods).find(({ name }) => name === "client")!;
+  expect(factsOf(dns)["answer"]).toBe(clusterIP);
+  expect(dns?.caption.sentence).toBe(`CoreDNS resolves internal to ${clusterIP}.`);
+  expect(rules).toMatchObject({
+    title: `Service rules on ${client.node}`,
+    before: { destination: `${clusterIP}:81` },
+    toNote: "port → targetPort",
+    fromNote: undefined,
+  });
+  expect(factsOf(rules)).toEqual({
+    service: "internal: port\u00A081, targetPort\u00A08080",
+    endpoints: expect.stringMatching(`^${served.shortName} [(]chosen[)], web-[a-z0-9]+, web-[a-z0-9]+$`),
+  });
+  expect(pod?.title).toBe(`Pod ${served.shortName} on ${served.node}`);
+  expect(factsOf(pod)).toEqual({ container: "web, listening on 0.0.0.0:8080", response: "HTTP 200" });
+  expect(response).toMatchObject({
+    title: "Response to client",
+    after: { source: `${clusterIP}:81`, destination: expect.stringContaining(`${client.ip}:`) },
+  });
+  expect(factsOf(response)["result"]).toMatch(/^HTTP 200, after \d+\sms$/);
+});
+
+it("names the node that a load balancer chooses, whose rules then rewrite both addresses", () => {
+  const [balancer, rules] = stopsOf(send(requestTo("default/web")));
+  const node = rules?.hop?.host;
+  expect(balancer?.caption.sentence).toBe(`The load balancer forwards the request to ${node}.`);
+  expect(factsOf(balancer)).toEqual({
+    healthy: expect.stringMatching(`^${node} [(]chosen[)], worker-[12]$`),
+  });
+  expect(rules).toMatchObject({ toNote: "nodePort → targetPort", fromNote: "so the response returns here" });
+});
+
+it.each([
+  ["tcp://web:80", "done", /^an open connection, after/],
+  ["http://headless/", "failed", /^connection refused, after/],
+  ["http://nowhere/", "failed", /^could not resolve host, after/],
+])("says at the last stop what the client of %s gets", (url, state, result) => {
+  const stops = stopsOf(send({ from: CLIENT, url }));
+  expect(stops.at(-1)?.state).toBe(state);
+  expect(stops.flatMap((stop) => factsOf(stop)["result"] ?? [])).toEqual([expect.stringMatching(result)]);
 });
