@@ -77,6 +77,18 @@ test("a slide's figure takes an answer, and gives the verdict at its last step",
   await expect(page.getByRole("button", { name: "Next" })).toBeDisabled();
   await page.getByRole("button", { name: "Replay" }).click();
   await expect(page.locator("[data-slide-answer] [aria-pressed=false]")).toHaveCount(3);
+
+  const [link, previous] = [page.getByRole("link", { name: "Open" }), page.locator("[data-action=previous]")];
+  await expect(previous).toBeDisabled();
+  for (const [act, step] of [
+    [() => page.getByRole("button", { name: "Next" }).click(), 2],
+    [() => page.keyboard.press("ArrowRight"), 3],
+    [() => previous.click(), 2],
+    [() => page.keyboard.press("ArrowLeft"), 1],
+  ] as const) {
+    await act();
+    await expect(link).toHaveAttribute("href", new RegExp(`/\\?lecture&slide=9&step=${step}$`));
+  }
 });
 
 test("the first figure opens on the workers, with no title, number, link or earlier step", async ({

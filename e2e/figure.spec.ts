@@ -41,6 +41,7 @@ test("follows the parent's messages and reports a needless move, without any sto
   const pods = figure.locator('[data-record^="Pod/"]');
   await post(page, "pause");
   await expect(caption).toContainText("Press Play to start.");
+  await expect(caption).toContainText("This simulated cluster has 2 workers.");
 
   await post(page, "next", "next", "next", "next", "unknown");
   await expect(caption).toContainText("The scheduler chose");
@@ -64,12 +65,49 @@ test("follows the parent's messages and reports a needless move, without any sto
   await expect(figure.locator('[data-host="worker-2"]')).toHaveAttribute("data-actual", "off");
   await button.click();
   await expect(figure.getByRole("alert")).toContainText("worker-2 is already powered off.");
+  await figure.getByRole("button", { name: "Pause" }).click();
+  await expect(root).toHaveAttribute("data-figure-mode", "paused");
+  await figure.getByRole("button", { name: "Reset" }).click();
+  await expect(figure.locator('[data-host="worker-2"]')).toHaveAttribute("data-actual", "on");
+  await figure.getByRole("button", { name: "Play" }).click();
+  await expect(root).toHaveAttribute("data-figure-mode", "playing");
   expect(errors).toEqual([]);
+});
+
+test("has its theme, introduction and new parts, of which Open keeps the theme", async ({ page }) => {
+  const parts = "parts=kube-apiserver,etcd&newParts=etcd";
+  const figure = await embed(
+    page,
+    `${SMALL}&theme=dark&${parts}&introduction=Meet+etcd&button=Up:scale+web+to+4`,
+  );
+  await expect(figure.locator(".figure-caption")).toHaveText(/^Meet etcd\s*Press a button/);
+  await expect(figure.locator("html")).toHaveAttribute("data-theme", "dark");
+  await expect(figure.locator("[data-new-part]")).toHaveAttribute("data-new-part", "etcd");
+  await expect(figure.locator("[data-reconciler]")).toHaveCount(0);
+  await expect(figure.getByRole("link", { name: "Open" })).toHaveAttribute("href", /\/\?theme=dark$/);
+  await figure.getByRole("button", { name: "Up", exact: true }).click();
+  await expect(figure.locator("[data-new-part]")).toHaveCount(0);
+});
+
+test("an embedded page has only the stage and the timeline, and opens in full", async ({ page }) => {
+  await page.goto("/?embed&view=loops&theme=dark");
+  await expect(page.locator('[data-record^="Pod/"]')).toHaveCount(3);
+  await expect(page.locator("html")).toHaveAttribute("data-theme", "dark");
+  await expect(page.locator("[data-menu=share], [data-menu=teach], [data-dock]")).toHaveCount(0);
+  // An empty page leaves its address as it is.
+  await page.context().route(
+    ({ search }) => search === "?theme=dark",
+    (route) => route.fulfill({ contentType: "text/html", body: "" }),
+  );
+  const opened = page.context().waitForEvent("page");
+  await page.getByRole("button", { name: "Open in Kubarium" }).click();
+  await expect(await opened).toHaveURL(/\/\?theme=dark#s=1\..*&view=loops$/);
 });
 
 test("names a wrong parameter, and starts no cluster", async ({ page }) => {
   const figure = await embed(page, "figure&workers=21");
   await expect(figure.getByRole("alert")).toContainText("parameter “workers” is invalid");
+  await expect(figure.getByRole("alert")).toContainText("“21” is not a whole number from 0 to 20.");
   expect(page.workers()).toEqual([]);
 });
 

@@ -72,6 +72,7 @@ test("keeps dropped and pasted images through a reload, a zip file and a script"
   const photo = page.getByRole("img", { name: "A photo" });
   await expect(photo).toHaveJSProperty("naturalWidth", 960);
   await expect(photo).toHaveJSProperty("naturalHeight", 1920);
+  await expect(page.locator("[data-slide-body]")).toContainText("Absent");
   await deliver(page, "paste", { "bomb.png": "bomb", "New one.svg": SVG });
   await expect(page.locator("[data-toast]")).toContainText("50000 × 50000 pixels");
   await expect(page.getByRole("img", { name: "New one" })).toHaveAttribute("src", /^data:image\/png/);

@@ -1,5 +1,6 @@
 /** A deck: keeping moments, and presenting them after a reload. */
 // Covers: app/ui/teach/deck, app/ui/teach/deck-editor, app/ui/teach/lecture, app/ui/views/slide
+import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { pressShortcut, slidePosition } from "./combinations/controls";
@@ -175,6 +176,34 @@ test("reopens a dropped file at the presented slide, and lists its errors by lin
   await expect(page.locator("[data-deck]")).toHaveCount(0);
   await page.reload();
   await expect(page.locator("[data-slide] main")).toContainText("Corrected");
+});
+
+test("a new deck takes a pasted one, and lists a false condition at its line", async ({ page }) => {
+  const deck = readFileSync(
+    new URL("../src/app/lessons/deck/testdata/self-healing.txt", import.meta.url),
+    "utf8",
+  ).replace("is 3`", "is 4`");
+  const line = deck.split("\n").findIndex((row) => row.includes("is 4`")) + 1;
+  const rows = page.locator("[data-deck=own] [data-deck-moment]");
+  await page.goto("/");
+  await pause(page);
+  await chooseFromMenu(page, "teach", "Your decks…");
+  await page.getByRole("button", { name: "New deck" }).click();
+  await expect(rows).toContainText(["Title of the talk", "A text slide", "A cluster slide"]);
+  await page.locator("[data-deck-editor] .cm-content").evaluate((editor, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  }, deck);
+  await expect(rows).toHaveCount(2);
+  expect(await page.evaluate(() => window.kubarium.deck.save({ format: "markdown" }))).toBe(deck);
+  await rows.last().getByRole("button").first().click();
+  await expect(page.locator("[data-deck-problems] li")).toHaveText([
+    `Line ${line}: "web.ready is 4" does not hold: the value is 3`,
+  ]);
+  await expect(rows.last().getByRole("img", { name: "Has warnings" })).toBeVisible();
+  await page.locator("[data-deck-problems]").getByRole("button").click();
+  await expect(page.locator("[data-slide-caption]")).toContainText("Three pods run again.");
 });
 
 test("jumps by number and from the overview, and restores a slide's step", async ({ page }) => {

@@ -19,7 +19,16 @@ async function addChart(page: Page): Promise<void> {
 
 test("a chart's result follows its template and values, and Apply installs it", async ({ page }) => {
   await addChart(page);
+  await tab(page, "prod.yaml").click();
+  await result(page).getByRole("button", { name: "Use these values" }).click();
+  await expect(page.getByLabel("Values file")).toHaveValue("prod.yaml");
+  await page.getByLabel("Values file").selectOption("");
+  await result(page).locator(".cm-line", { hasText: "replicas: 1" }).click();
+  await expect(editor(page).locator(".cm-activeLine")).toHaveText("replicas: {{ .Values.replicas }}");
   await page.getByLabel("Values file").selectOption("prod.yaml");
+  await expect(page.locator("[data-files-panel] footer code")).toHaveText(
+    "helm upgrade --install shop ~/shop -f ~/shop/prod.yaml",
+  );
   await editor(page).getByText(".Values.replicas").click();
   await expect(result(page).locator(".chart-marked")).toHaveText("replicas: 3");
   await expect(result(page).locator("[data-chart-value]")).toHaveText(
@@ -86,6 +95,9 @@ test("beside a lab on a laptop, a growing chart stays readable", async ({ page }
   await expect(page.locator("[data-action=show-result]")).toHaveAttribute("aria-pressed", "false");
   await page.locator("[data-action=show-result]").click();
   await expect(result(page)).toBeVisible();
+  await page.locator("[data-action=show-result]").click();
+  await expect(result(page)).toHaveCount(0);
+  await page.locator("[data-action=show-result]").click();
 
   for (const name of [
     "secret.yaml",

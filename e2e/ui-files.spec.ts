@@ -1,6 +1,8 @@
 /** Files: manifests are written beside the cluster, checked, applied, and linked to the picture. */
 // Covers: app/ui/panels/files, app/ui/core/files, app/ui/core/manifest-editor
+import { readFileSync } from "node:fs";
 import { expect, type Locator, type Page } from "@playwright/test";
+import { strFromU8, unzipSync } from "fflate";
 import { faults } from "./fixtures/faults";
 import { chooseFromMenu } from "./fixtures/menu";
 import { runFor } from "./fixtures/page";
@@ -36,6 +38,7 @@ spec:
 
 const panel = (page: Page): Locator => page.locator("[data-files-panel]");
 const problems = (page: Page): Locator => panel(page).locator("[data-file-problem]");
+const tabs = (page: Page): Locator => panel(page).locator("[data-file]");
 const replicas = (page: Page): Promise<number | undefined> =>
   page.evaluate(() => window.kubarium.scene().workloads["Deployment/default/web"]?.want);
 
@@ -55,12 +58,24 @@ test("an edit is checked, compared, applied and undone, and outlives a reload", 
   await load(page, "");
   await page.getByRole("button", { name: "Files", exact: true }).click();
   await expect(page).toHaveURL(/\?files$/);
+  await expect(panel(page).locator("footer code")).toHaveText("kubectl apply -f ~/web");
   await retype(page, "replicas:", "replica: 5");
   await expect(problems(page)).toContainText(["replicas"]);
+  await expect(panel(page).getByRole("list", { name: "Problems in the files" })).toHaveText(/^Line 8 · /);
+  await expect(tabs(page).getByRole("img")).toHaveAccessibleName("has errors");
   await expect(panel(page).locator(".cm-lintRange-error")).toHaveText("replica");
   expect(await faults(page, "[data-files-panel]")).toEqual([]);
   await retype(page, "replica:", "replicas: 5");
   await expect(problems(page)).toHaveCount(0);
+
+  const description = page.locator(".cm-field-description");
+  await page.keyboard.press("Control+Shift+Space");
+  await expect(description).toHaveText(/^replicas: .*number.*pods/i);
+  await page.keyboard.press("Escape");
+  await expect(description).toHaveCount(0);
+  await expect(panel(page).locator(".cm-content")).toBeFocused();
+  await panel(page).locator(".cm-line", { hasText: "matchLabels" }).getByText("Labels").hover();
+  await expect(description).toHaveText(/^matchLabels: /);
 
   await page.getByRole("button", { name: "Show changes" }).click();
   await expect(page.locator("[data-files-changes]")).toContainText(/- +replicas: 3\s+\+ +replicas: 5/);
@@ -73,6 +88,9 @@ test("an edit is checked, compared, applied and undone, and outlives a reload", 
   await expect.poll(() => replicas(page)).toBe(3);
   await expect(page.locator("[data-control=undo]")).toHaveCount(0);
 
+  await retype(page, "memory: 128Mi", "memory: 128m");
+  await expect(problems(page).getByRole("img")).toHaveAccessibleName("Warning");
+  await expect(panel(page).locator(".cm-lintRange-warning").last()).toContainText("128m");
   await retype(page, "replicas:", "replicas: 6");
   await page.reload();
   await expect(panel(page).locator(".cm-content")).toContainText("replicas: 6");
@@ -95,13 +113,21 @@ test("a problem of the cluster appears at its line, and the editor and the pictu
       message: expect.stringContaining("selects no pods"),
     },
   ]);
+  await expect(panel(page).getByRole("list", { name: "Problems in the cluster" })).toHaveText(
+    /^service\.yaml, line 6 · /,
+  );
   await problems(page).getByRole("button").click();
+  await expect(panel(page).locator(".cm-activeLine")).toHaveText("selector:");
   await expect(page.locator("[data-file='service.yaml']")).toHaveAttribute("aria-selected", "true");
   await expect(page.locator("#stage [data-entity='service:default/api']")).toHaveAttribute(
     "data-pointed",
     "true",
   );
   await retype(page, "app: apii", "app: api");
+  await expect(page.locator("[data-file='service.yaml'] [role=img]")).toHaveAccessibleName(
+    "changed since Apply",
+  );
+  await expect(tabs(page).getByRole("img")).toHaveCount(1);
   await page.keyboard.press("Control+Enter");
   await expect(page.locator("[data-apply-output]")).toContainText("service/api configured");
   await runFor(page, 5);
@@ -121,6 +147,9 @@ test("a problem of the cluster appears at its line, and the editor and the pictu
   ).toEqual([]);
 
   await chooseFromMenu(page, "files", "Delete file");
+  await expect(page.locator("[data-removed-object]")).toContainText(
+    "Deployment api in the namespace default is no longer in these files",
+  );
   await page.getByRole("button", { name: "Delete Deployment api" }).click();
   await expect(page.locator("[data-removed-object]")).toHaveCount(0);
   await page.locator("[data-toast]").getByRole("button", { name: "Undo" }).click();
@@ -172,6 +201,84 @@ test("a second object starts from a template, and a half-typed line shows no pro
   await page.keyboard.press("Control+Space");
   await page.getByRole("option", { selected: true }).click();
   await expect(panel(page).locator(".cm-content")).toContainText("1.27---apiVersion: v1kind: Service");
+});
+
+async function nameFromMenu(page: Page, item: string, name: string): Promise<void> {
+  await chooseFromMenu(page, "files", item);
+  await page.getByRole("textbox", { name: /^Name of the/ }).fill(name);
+  await page.keyboard.press("Enter");
+}
+
+async function dropOnPanel(page: Page, name: string, text: string): Promise<void> {
+  const dataTransfer = await page.evaluateHandle(
+    (file) => {
+      const data = new DataTransfer();
+      data.items.add(new File([file.text], file.name));
+      return data;
+    },
+    { name, text },
+  );
+  await panel(page).locator(".cm-content").dispatchEvent("drop", { dataTransfer });
+}
+
+test("the menu creates, renames, downloads and deletes a folder, which takes dropped files", async ({
+  page,
+}) => {
+  const command = panel(page).locator("footer code");
+  await load(page, "files");
+  await nameFromMenu(page, "New folder…", "shop");
+  await expect(command).toHaveText("kubectl apply -f ~/shop");
+  await nameFromMenu(page, "Rename file…", "empty");
+  await expect(tabs(page)).toHaveText(["empty.yaml"]);
+  await nameFromMenu(page, "Rename folder…", "store");
+  await expect(command).toHaveText("kubectl apply -f ~/store");
+  await dropOnPanel(page, "notes.txt", "Notes");
+  await expect(page.locator("[data-skipped]")).toContainText("Apply skips this file");
+  await dropOnPanel(page, "kustomization.yaml", "resources: []");
+  await expect(command).toHaveText("kubectl apply -k ~/store");
+  await expect(page.locator("[data-files-messages]")).toContainText(/not checked.*kubectl apply -k ~\/store/);
+
+  const downloaded = page.waitForEvent("download");
+  await chooseFromMenu(page, "files", "Download as zip");
+  const zip = await downloaded;
+  const entries = Object.entries(unzipSync(readFileSync(await zip.path())));
+  expect([zip.suggestedFilename(), ...entries.map(([name, bytes]) => `${name}=${strFromU8(bytes)}`)]).toEqual(
+    ["store.zip", "store/empty.yaml=", "store/kustomization.yaml=resources: []", "store/notes.txt=Notes"],
+  );
+
+  await chooseFromMenu(page, "files", "Delete folder");
+  await expect(tabs(page)).toHaveText(["web.yaml"]);
+  await page
+    .locator("[data-toast]", { hasText: "Deleted store" })
+    .getByRole("button", { name: "Undo" })
+    .click();
+  await expect(command).toHaveText("kubectl apply -k ~/store");
+  await chooseFromMenu(page, "files", /^web$/);
+  await expect(command).toHaveText("kubectl apply -f ~/web");
+  await page.getByRole("button", { name: "Close Files" }).click();
+  await expect(panel(page)).toHaveCount(0);
+});
+
+test("in projector mode, Apply leaves the editor, and a wrong order is applied again", async ({ page }) => {
+  await load(page, "present=1");
+  await page.evaluate((files) => window.kubarium.files.open(files), {
+    "a.yaml": "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: settings\n  namespace: shop\n",
+    "b.yaml": "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop\n",
+  });
+  const apply = page.locator("[data-action=apply-files]");
+  await panel(page).locator(".cm-line", { hasText: "kind: ConfigMap" }).click();
+  // A pointer would focus the button by itself, but not in Safari.
+  await apply.dispatchEvent("click");
+  await expect(apply).toBeFocused();
+  await expect(panel(page).locator("summary")).toContainText("Apply had errors");
+  await page.getByRole("button", { name: "Apply again" }).click();
+  await expect(page.locator("[data-apply-output]")).toHaveText(
+    "configmap/settings created namespace/shop unchanged",
+  );
+  await expect(panel(page).locator("summary")).toHaveText("Applied · Output of kubectl");
+  await expect(page.getByRole("button", { name: "Apply again" })).toHaveCount(0);
+  await page.getByRole("button", { name: "Show changes" }).click();
+  await expect(page.locator("[data-files-changes]")).toContainText("Apply would change nothing");
 });
 
 test("a phone alternates between the files and the view", async ({ page }) => {

@@ -100,6 +100,11 @@ cold("a kubectl dump opens on the stage with each pod on its original node", asy
   await expect(page.locator("[data-zone]")).toHaveText(["zone eu-west-1a", "zone eu-west-1b"]);
   await mark.click();
   await expect(page.getByText("No data leaves this tab.")).toBeVisible();
+  const assumptions = page.getByRole("dialog", { name: "Differences from your cluster" });
+  await expect(assumptions).toContainText("Self-check passed");
+  await expect(
+    assumptions.locator("section", { hasText: "placeholders were created" }).locator("li"),
+  ).toHaveText(["Namespace shop", "ServiceAccount shop/default"]);
   expect(await faults(page, "[role=dialog]")).toEqual([]);
   await page.keyboard.press("Escape");
 

@@ -69,6 +69,18 @@ it("acts on the displayed step, runs only while visible, and then returns to the
   expect([slide().step, slide().isInterrupted, desired()]).toEqual([1, undefined, 3]);
 });
 
+it("takes pause and play only after a button", async () => {
+  const playsAfter = async (kubarium: string): Promise<boolean> => {
+    await post({ kubarium });
+    await passWallTime(320);
+    return useCluster.getState().clock.playing;
+  };
+  await post({ kubarium: "reset" });
+  expect([await playsAfter("play"), slide().step]).toEqual([false, 0]);
+  await press("scale web to 4");
+  expect([await playsAfter("pause"), await playsAfter("play")]).toEqual([false, true]);
+});
+
 it("applies quick presses in their order", async () => {
   await post({ kubarium: "reset" });
   await press("scale web to 4", "scale web to 2");
