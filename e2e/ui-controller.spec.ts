@@ -1,8 +1,10 @@
 /** The controller editor: writing, running, errors and saved text. */
 // Covers: app/ui/learn/controller-editor, app/ui/views/inside
+import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 import { faults } from "./fixtures/faults";
 import { chooseFromMenu } from "./fixtures/menu";
+import { runFor } from "./fixtures/page";
 import { test } from "./fixtures/tab";
 
 const SOURCE = `export const watch = { for: "Site" };
@@ -41,9 +43,24 @@ test("runs the user's code, shows errors at their line, and keeps the text", asy
   await press("Add a replica");
   await expect(pane.locator("[data-problem=throw]")).toContainText("Line 5:");
   await expect(pane.locator(".error-line")).toContainText("too many");
+  await press("Task");
+  await expect(pane.getByRole("dialog")).toContainText(/A Site owns exactly.*The sample object.*name: shop/s);
+  await press("Hint");
+  await expect(pane.getByRole("dialog")).toContainText("Hint 1/4. Compare the actual");
+  await expect(pane.getByRole("dialog")).not.toContainText("Hint 2/4");
+  await press("Next hint");
+  await expect(pane.getByRole("dialog")).toContainText("Hint 2/4. Too many pods?");
+  await expect(pane.getByRole("dialog")).not.toContainText("Hint 3/4");
   await press("API");
+  await expect(pane.getByRole("dialog")).toContainText("k8s.bind(pod, nodeName)");
   expect(await faults(page, ".controller-pane")).toEqual([]);
 
+  await expect(pane.locator("output")).toHaveText("4");
+  await press("Remove a replica");
+  await expect(pane.locator("output")).toHaveText("3");
+  await press("Show a solution");
+  await press("Back to my code");
+  await expect(code).toContainText("too many");
   await press("Show a solution");
   await press("Edit a copy");
   await page.reload();
@@ -51,6 +68,19 @@ test("runs the user's code, shows errors at their line, and keeps the text", asy
   await press("controller.js");
   await page.getByRole("menuitem", { name: "Restore my version 1" }).click();
   await expect(code).toContainText("too many");
+
+  await press("controller.js");
+  const download = page.waitForEvent("download");
+  await page.getByRole("menuitem", { name: "Download the file" }).click();
+  expect(readFileSync(await (await download).path(), "utf8")).toBe(SOURCE);
+  await press("controller.js");
+  await page.getByRole("menuitem", { name: "Reset to the start" }).click();
+  await expect(code).toContainText("generateName");
+  await press("controller.js");
+  await page.getByRole("menu").getByText("Your own controller").click();
+  await expect(code).toContainText('for: "Greeting"');
+  await press("Sample objects");
+  await expect(code).toContainText("kind: CustomResourceDefinition");
 });
 
 test("shows the live result of two versions, and a link offers and opens the newer one", async ({ page }) => {
@@ -91,4 +121,24 @@ export async function reconcile({ name }, k8s) {
   await expect(question).toContainText("surplus-");
   await press("Run the code");
   await expect(code).toContainText("Fixed names");
+});
+
+test("the buttons below the editor change the sample object, and stop the controller", async ({ page }) => {
+  await page.goto("/?controller=mirror");
+  const pane = page.getByRole("region", { name: "Controller editor" });
+  const press = (name: string): Promise<void> => pane.getByRole("button", { name, exact: true }).click();
+  const status = pane.locator(".controller-status");
+  await press("Show a solution");
+  await press("Run");
+  await expect(status).toHaveAttribute("data-controller-state", "running");
+  await page.evaluate(() => window.kubarium.setPace({ mode: "speed", speed: 5 }));
+  await expect(status.locator("[data-goal-met=true]")).toContainText(/ConfigMap settings: \d copies/);
+
+  await press("Change");
+  await expect(status.getByText("green", { exact: true }).first()).toBeVisible();
+  await press("Stop");
+  await runFor(page, 40);
+  await expect(status).toHaveAttribute("data-controller-state", "stopped");
+  await press("Delete");
+  await expect(status).toContainText("waits for its finalizer");
 });

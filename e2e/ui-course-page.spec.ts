@@ -93,10 +93,28 @@ test("a review asks the missed questions in another order, also after a reload, 
   };
   await expect(page.locator("[data-answer]")).toHaveText(["Kubernetes does", "You do"]);
   await answer("You do", "wrong");
+  const review = page.locator("[data-review]");
+  await expect(review.getByRole("heading", { level: 4 })).toHaveText("Why Kubernetes?");
+  await expect(review.locator("[data-right=true]")).toHaveText(/^Kubernetes does\s*Correct$/);
+  await expect(review).toContainText(/This question stays open\.\s*Why\s*You only set the number of pods/);
   expect(await faults(page, "[data-course]")).toEqual([]);
   await page.reload();
+  await expect(review.locator("details")).toContainText(/Containers on one machine.*You only set/s);
+  await expect(review).toContainText(
+    /Question 1 of 2.*Two kinds of machines\s*This cluster has six machines/s,
+  );
+  const link = review.getByRole("link", { name: "Masters and workers, step 2" });
+  await expect(link).toHaveAttribute("href", /lesson=42-masters-and-workers&step=2&/);
+  await link.click();
+  await expect(page.locator(".lesson h3").first()).toHaveText("Two kinds of machines");
+  await page.goto("/?learn=architecture");
   await answer("On a worker", "right");
+  await expect(review).toContainText(/Right guess\s*Why\s*Workers run your applications/);
   await page.locator("[data-action=next-question]").click();
+  await expect(review).toContainText(/Question 2 of 2.*Who picks its machine\?/s);
+  await page.locator("[data-action=end-review]").click();
+  await page.locator("[data-action=ask-again]").click();
+  await expect(review).toContainText(/Question 1 of 1.*Who picks its machine\?/s);
   await page.locator("[data-action=end-review]").click();
   await expect(page.locator("[data-review]")).toContainText("1 question is still open.");
   await expect(page.locator("[data-action=unfinished-part]")).toHaveText("Lessons of unit 1");
@@ -117,4 +135,7 @@ test("the review of a unit that was not begun leads to its lessons", async ({ pa
   // The address omits a lesson's own topic.
   await page.goto("/?lesson=44-etcd&course=unknown");
   await expect(page).toHaveURL(/\?lesson=44-etcd$/);
+  await page.goto("/?learn=storage");
+  await page.locator("[data-action=next-part]").click();
+  await expect(page).toHaveURL(/troubleshooting\.html$/);
 });

@@ -8,6 +8,7 @@ import { drop } from "./fixtures/drop";
 import { faults } from "./fixtures/faults";
 import { button } from "./fixtures/learner";
 import { chooseFromMenu } from "./fixtures/menu";
+import { loadPage } from "./fixtures/page";
 import { storedProgress, storedSessions } from "./fixtures/progress";
 import { test } from "./fixtures/tab";
 
@@ -118,6 +119,19 @@ test("a teacher sets a lab, collects five results with a forged one, and gets th
   await expect(cell).not.toBeFocused();
 });
 
+/** From the homework's page, continues from a result whose `web.yaml` differs, and takes that file. */
+async function replaceFiles(page: Page, result: object): Promise<void> {
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    button(page, "Continue from a result file…").click(),
+  ]);
+  await chooser.setFiles({ name: "ada.json", mimeType: "", buffer: Buffer.from(JSON.stringify(result)) });
+  await button(page, "Continue this work").click();
+  await button(page, "Use the result's files").click();
+  await expect(page.locator("[data-continue-work]")).toContainText("in the folder lab-architecture-backup.");
+  await button(page, "Go to my homework").click();
+}
+
 test("a student continues from a result by keyboard, saves it again, and restores the deleted course", async ({
   page,
 }) => {
@@ -146,6 +160,9 @@ test("a student continues from a result by keyboard, saves it again, and restore
   await chooseFromMenu(page, "learn", "The course");
   await button(page, "Delete my progress").click();
   const question = page.getByRole("dialog", { name: "Delete my progress" });
+  await button(question, "Cancel").click();
+  await expect(page.locator("[data-progress]")).toContainText("1 of 4");
+  await button(page, "Delete my progress").click();
   const course = await saved(page, button(question, "Save my course"));
   expect(await faults(page, "[role=dialog]:not([data-course])")).toEqual([]);
   await button(question, "Delete my progress").click();
@@ -167,4 +184,51 @@ test("a student continues from a result by keyboard, saves it again, and restore
     lessons,
     labs: [{ files }],
   });
+  await replaceFiles(page, { ...result, labs: [{ ...labs[0], files: solution(2) }] });
+  expect(JSON.parse(await saved(page, button(page, "Save my result")))).toMatchObject({
+    labs: [{ files: solution(2) }],
+  });
+});
+
+test("an own lab's link has no solutions, and its results wait for the teacher's copy", async ({ page }) => {
+  const shop = "apiVersion: v1\nkind: ConfigMap\nmetadata: { name: shop }\n";
+  const lab = `${readFileSync("e2e/combinations/lab.txt", "utf8")}\n~~~solution shop.yaml\n${shop}~~~\n`;
+  await page.goto("/");
+  await chooseFromMenu(page, "teach", "Set or check homework…");
+  const dialog = page.locator("[data-homework]");
+  await dialog.waitFor();
+  await drop(page, { "lab.md": lab });
+  await enterHostedPage(dialog);
+  const field = dialog.getByRole("textbox", { name: "Link to your lab “Settings”" });
+  const link = await field.inputValue();
+  await dialog.getByLabel("Include the solutions").check();
+  await expect.poll(async () => (await field.inputValue()).length).toBeGreaterThan(link.length);
+  await dialog.locator("[data-assign='44-etcd']").check();
+  await expect(dialog.getByRole("textbox", { name: "Link for your students" })).toBeVisible();
+  await dialog.locator("[data-assign^='lab:own']").check();
+  await expect(dialog.getByRole("textbox", { name: "Link for your students" })).toHaveCount(0);
+
+  await page.goto("/manifest.json");
+  await page.goto(onTestServer(link));
+  await page.locator("[data-lab][data-ready=true] [data-action=next-task]").click();
+  await expect(page.locator("[data-task] h3 button")).toHaveAttribute("aria-expanded", "true");
+  await expect(page.locator("[data-action=lab-solution]")).toHaveCount(0);
+  await page.evaluate((text) => window.kubarium.files.open({ "shop.yaml": text }), shop);
+  await page.locator("[data-action=save-result]").click();
+  await page.getByLabel("Your full name").fill("Ada");
+  const result = await saved(page, button(page.locator("[data-result-form]"), "Save my result"));
+
+  await loadPage(page);
+  await drop(page, { "ada.json": result });
+  const rows = dialog.locator("[data-results=lab] tbody tr");
+  await expect(dialog).toContainText("This lab is not built in.");
+  await expect(rows).toHaveCount(0);
+  await dialog.getByLabel("Or paste your link to it").fill(link);
+  await expect(rows).toHaveText([/^Ada1 of 1 passed/]);
+  await button(dialog, "Use another file").click();
+  await expect(rows).toHaveCount(0);
+  await button(dialog, "Test with this file").click();
+  await rows.getByRole("button", { name: /^passed/ }).click();
+  await page.getByRole("combobox", { name: /^The student's files/ }).selectOption("shop.yaml");
+  await expect(page.locator("[data-student-file]")).toHaveText(shop);
 });

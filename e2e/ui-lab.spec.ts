@@ -2,6 +2,7 @@
 // Covers: app/ui/learn/labs, app/ui/core/labs, app/labs
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
+import { strFromU8, unzipSync } from "fflate";
 import { drop } from "./fixtures/drop";
 import { faults } from "./fixtures/faults";
 import { open, settled } from "./fixtures/page";
@@ -28,6 +29,49 @@ const expectResult = (page: Page, task: string, result: string): Promise<void> =
 const setFile = (page: Page, text: string): Promise<void> =>
   page.evaluate((content) => window.kubarium.files.open({ "web.yaml": content }), text);
 
+/** Resets a cluster to which `WEB` was applied, and downloads the lab. */
+async function resetAndDownload(page: Page): Promise<void> {
+  const choose = async (action: string): Promise<void> => {
+    await page.locator("[data-menu=lab]").click();
+    await page.locator(`[data-action=${action}]`).click();
+  };
+  const workloads = (): Promise<string[]> =>
+    page.evaluate(() =>
+      Object.keys(window.kubarium.scene().workloads).filter((key) => key.includes("/default/")),
+    );
+  await expect.poll(workloads).toContain("Deployment/default/web");
+  await choose("reset-lab-cluster");
+  await expect(page.locator("[data-lab-notice=fresh]")).toBeVisible();
+  await expect.poll(workloads).toEqual(["Deployment/default/client"]);
+
+  const [download] = await Promise.all([page.waitForEvent("download"), choose("download-lab")]);
+  const archive = Object.entries(unzipSync(readFileSync(await download.path())));
+  const own = archive.filter(([name]) => name.endsWith("files/web.yaml"));
+  expect(own.map(([, bytes]) => strFromU8(bytes))).toEqual([WEB]);
+  await Promise.all([page.waitForEvent("filechooser"), choose("pick-result")]);
+}
+
+/** Opens the further hints of the first task, and compares its solution with a file that has another image. */
+async function compareWithSolution(page: Page): Promise<void> {
+  for (const number of [2, 3, 4]) {
+    await expect(page.locator("[data-action=lab-solution]")).toHaveCount(0);
+    await page.locator("[data-action=lab-hint]").click();
+    await expect(page.locator("[data-hint]")).toHaveCount(number);
+  }
+  await expect(page.locator("[data-hint]").last()).toContainText(/^Hint 4 of 4\s*kubectl explain/);
+  await page.getByRole("button", { name: "Show a solution" }).click();
+  const code = page.getByRole("region", { name: "One solution" }).getByRole("group", { name: "web.yaml" });
+  await expect(code).toContainText(/^apiVersion: apps\/v1.*image: nginx:1\.27\s*$/s);
+  const own = (await code.textContent())?.replace("nginx:1.27", "httpd:2.4") ?? "";
+  await setFile(page, own);
+  await page.locator("[data-action=compare-solution]").click();
+  await expect(code.locator(".text-bad")).toHaveText(/^-\s+image: httpd:2\.4\s*$/);
+  await expect(code.locator(".text-good")).toHaveText(/^\+\s+image: nginx:1\.27\s*$/);
+  expect(await page.evaluate(() => window.kubarium.files.read())).toEqual({ "web.yaml": own });
+  await page.getByRole("button", { name: "Hide the solution" }).click();
+  await expect(code).toHaveCount(0);
+}
+
 test("a student tests files, watches a failure, and finds them again after a reload", async ({ page }) => {
   await page.goto("/?learn");
   await page.locator("[data-unit=architecture] [data-unit-part=lab]").click();
@@ -47,6 +91,7 @@ test("a student tests files, watches a failure, and finds them again after a rel
   await page.keyboard.press("Control+Shift+Enter");
   await expectResult(page, "survive", "failed");
   await expectResult(page, "expose", "passed");
+  await expect(page.locator("[data-lab] header").first()).toContainText("Lab 1 · 3 of 4 tasks pass");
   await expect(page.locator("[data-failure]")).toContainText(/Expected:.*Observed:.*kubectl get pods/);
   await expect(page.locator("[data-lab-status] [role=log]")).toContainText("3 of 4 tasks pass");
   await expect(page.locator("[data-lab]")).not.toContainText("Cause:");
@@ -81,6 +126,7 @@ test("a student tests files, watches a failure, and finds them again after a rel
   await expect(page.locator("[data-lab-notice=fresh]")).toContainText("Press Apply");
   await page.locator("[data-action=apply-files]").click();
   await expect(page.locator("[data-lab-notice]")).toHaveCount(0);
+  await resetAndDownload(page);
   await page.locator("[data-action=close-lab]").click();
   await expect(page).not.toHaveURL(/lab=|task=|files/);
 });
@@ -203,6 +249,10 @@ test("keys lead from the editor and the terminal to the tasks, and no character 
   await page.evaluate(() => window.kubarium.settled());
   await page.reload();
   await expect(page.locator("[data-hint]")).toHaveCount(1);
+  await compareWithSolution(page);
+  await page.getByRole("button", { name: "Let users in: not tested" }).click();
+  await expect(page.locator("[data-task] h3 [aria-expanded=true]")).toContainText("Let users in");
+  await expect(page.locator("[data-hint]")).toHaveCount(0);
   await page.locator("[data-action=to-course]").click();
   await expect(page.locator("[data-unit=architecture]")).toBeVisible();
 });

@@ -59,6 +59,23 @@ const rowsOf = (table: Locator): Promise<string[][]> =>
     .locator("tbody tr")
     .evaluateAll((rows) => rows.map((row) => [...row.children].map((cell) => cell.textContent)));
 
+/** Checks the overview and the further CSV files, and then counts the one file of another homework. */
+async function checkResultControls(page: Page, dialog: Locator): Promise<void> {
+  const overview = dialog.locator("[data-results=overview]");
+  expect((await rowsOf(overview)).map((row) => row.slice(0, 3))).toEqual([
+    ["=1+1", "2 of 2", "1 of 2"],
+    ["Zoë Müller", "2 of 2", "2 of 2"],
+  ]);
+  expect((await saved(page, button(overview, "Save the overview")))[1]).toContain(`"'=1+1",2,2,1,2,`);
+  const questions = button(dialog.locator("[data-results=questions]"), "Save as CSV");
+  expect((await saved(page, questions))[1]).toContain(',1,2,"Two pods",1,1\r\n');
+  await dialog.getByRole("combobox", { name: "Assignment" }).selectOption({ index: 1 });
+  await expect(dialog.locator("[data-results=students] thead")).toContainText("etcd");
+  await expect(overview.locator("tbody th")).toHaveText(["Zoë Müller"]);
+  await button(dialog, "Remove all files").click();
+  await expect(dialog.locator("[data-results]")).toHaveCount(0);
+}
+
 test("a teacher sets two lessons, two students solve them, and the tables count their files", async ({
   page,
 }) => {
@@ -114,6 +131,7 @@ test("a teacher sets two lessons, two students solve them, and the tables count 
   const [, csv] = await saved(page, button(students, "Save as CSV"));
   expect(csv).toMatch(/^\uFEFF"Name",.*\r\n"'=1\+1",2,2,2,2,1,2,2,.*\r\n"Zoë Müller",2,/);
   expect(await faults(page, "[data-homework]")).toEqual([]);
+  await checkResultControls(page, dialog);
 });
 
 test("with full storage, a student is warned, and the result of one step reaches the teacher in a zip file", async ({
@@ -191,6 +209,37 @@ test("a returning learner continues, retries a wrong guess, and prints all progr
   await expect(page.locator(".plan tbody tr")).toHaveCount(98);
   const paper = await page.pdf({ format: "A4" });
   expect(paper.toString("latin1").match(/\/Type\s*\/Page\b/g)).toHaveLength(2);
+});
+
+test("a link takes the finished lessons and the position to another device", async ({ page }) => {
+  await page.goto("/manifest.json");
+  await page.evaluate(() => localStorage.setItem("kubarium.lessons", '["43-the-api-server","mine"]'));
+  await page.goto("/?lesson=42-masters-and-workers");
+  const panel = page.locator(".lesson");
+  await button(panel, "Skip").click();
+  await expect(panel.locator("h3").first()).toHaveText("Two kinds of machines");
+  await chooseFromMenu(page, "learn", /^All lessons/);
+  await button(panel, "Continue on another device").click();
+  await expect(panel).toContainText("A link needs a hosted copy.");
+
+  await chooseFromMenu(page, "teach", "Set or check homework…");
+  const dialog = page.locator("[data-homework]");
+  await dialog.locator("[data-assign='44-etcd']").check();
+  await enterHostedPage(dialog);
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = async (text) => void (document.title = text);
+  });
+  await button(dialog, "Copy the link").click();
+  await expect(page).toHaveTitle(/\?assign=44-etcd$/);
+  await page.keyboard.press("Escape");
+  await button(panel, "Continue on another device").click();
+  await expect(page).toHaveTitle(/#done=43-the-api-server&at=42-masters-and-workers:1$/);
+
+  const link = onTestServer(await page.title());
+  await forgetProgress(page);
+  await page.goto(link);
+  await expect(button(panel, "Continue: Masters and workers, step 2")).toBeVisible();
+  await expect(panel.getByRole("button", { name: /^2\. The API server/ })).toContainText("done");
 });
 
 test("the palette preselects a definition, confirms a destructive action, and opens the answering step", async ({

@@ -349,6 +349,16 @@ test("Skip and Back change the step, and a later visit offers to resume it", asy
     .getByRole("button", { name: /^Continue: .*step 2/ })
     .click();
   await expect(heading).toHaveText("Without controllers");
+
+  await panel(page).getByRole("radio").first().check();
+  await panel(page).getByRole("button", { name: "Submit guess" }).click();
+  await expect(panel(page)).toHaveAttribute("data-phase", "work");
+  await panel(page).getByRole("button", { name: "Again", exact: true }).click();
+  await expect(panel(page)).toHaveAttribute("data-phase", "predict");
+  await expect(heading).toHaveText("Without controllers");
+  await panel(page).locator(".lesson-steps button").nth(2).click();
+  await expect(heading).toHaveText("Restart both components");
+  await expect(panel(page).locator(".lesson-steps [aria-current]")).toHaveAccessibleName(/^Step 3 of/);
 });
 
 test("a lesson opens at its title, but does not take the focus while the user types", async ({ page }) => {

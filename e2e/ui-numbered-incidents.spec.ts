@@ -126,6 +126,9 @@ test("a student names the cause, repairs it across two tabs, and gets a debrief"
   await expect(page.locator("[data-replay-step]")).toContainText("Before the change");
   await press(page, "next-step");
   await expect(page.locator("[data-replay-step]")).toHaveText("Root cause: A wrong targetPort");
+  await press(page, "previous-step");
+  await expect(page.locator("[data-replay-step]")).toContainText("Before the change");
+  await press(page, "next-step");
   await page.keyboard.press("ArrowRight");
   await expect(page.locator("[data-showed-cause]")).toContainText("kubectl describe service cache");
   await panel.getByRole("button", { name: "All incidents" }).click();
@@ -165,9 +168,66 @@ test("the stage of an open incident only shows, and its past ends at the start",
     .toMatch(/"sawCluster":true/);
 
   await page.getByRole("button", { name: "All incidents" }).click();
+  await page.locator("[data-filter=level]").selectOption("medium");
+  await page.locator("[data-filter=topic]").selectOption("networking");
   await press(page, "new-incident");
   await page.locator("[data-action=check-repair]").waitFor();
   await settled(page);
   await expect(page.locator("[data-stage-hidden] .xterm")).toBeVisible();
   await expect(page.locator("[data-starting-command]")).toHaveCount(0);
+  await expect(page.locator("[data-incident] header").first()).toContainText(/Incident \d+ · medium/);
+  const number = Number(await page.locator("[data-incident]").getAttribute("data-incident"));
+  await expect
+    .poll(() => storedProgress(page, "incident/"))
+    .toContainEqual(expect.objectContaining({ number, topic: "networking" }));
+});
+
+test("a student names a machine's file and a missing object, skips a minute, and draws the next incident", async ({
+  page,
+}) => {
+  await open(page);
+  await drop(page, { "settings.md": readFileSync("e2e/combinations/incidents.txt", "utf8") });
+  await page.getByLabel("Or enter a number").fill("7");
+  await page.keyboard.press("Enter");
+  await page.locator(READY).waitFor();
+  const form = page.locator("[data-cause-form]");
+  const choose = (name: string): Promise<void> => form.getByRole("option", { name, exact: true }).click();
+
+  await press(page, "choose-cause");
+  await choose("Deployment web");
+  const line = form.locator("[data-field]:has(:checked)");
+  await form.locator("[data-field=kind]").click();
+  for (const field of ["metadata", "spec.selector.matchLabels", "spec.template.metadata"]) {
+    await page.keyboard.press("m");
+    await expect(line).toHaveAttribute("data-field", field);
+  }
+
+  await choose("A machine");
+  for (const field of ["worker-2", "kubelet", "stopped"]) await form.locator(`[data-field=${field}]`).click();
+  await form.getByLabel("Or the path of another file").fill("/etc/hosts");
+  await press(page, "name-cause");
+  await expect(form).toContainText("That is not the cause.");
+  await expect
+    .poll(() => storedProgress(page, "incident/"))
+    .toMatchObject([{ answer: { object: "worker-2/kubelet", field: "/etc/hosts" } }]);
+
+  await choose("An object is missing");
+  await form.locator("[data-cause=kind]").selectOption("ConfigMap");
+  await form.locator("[data-cause=namespace]").selectOption("kube-system");
+  await form.locator("[data-cause=name]").fill("shop");
+  await press(page, "name-cause");
+  await expect(form).toContainText("That is not the cause.");
+  await form.locator("[data-cause=namespace]").selectOption("default");
+  await press(page, "name-cause");
+  await expect(page.locator("[data-named-cause]")).toHaveText("ConfigMap shop: missing");
+
+  await page.getByRole("button", { name: /^Let .* pass$/ }).click();
+  await expect(page.locator("[data-incident]").getByRole("timer")).toHaveText(/^01:/, { timeout: 20_000 });
+  await press(page, "give-up");
+  await press(page, "confirm");
+  await expect(page.locator("[data-debrief]")).toContainText("Right cause at a later try");
+  await page.getByRole("button", { name: "Next incident" }).click();
+  await expect(page.locator("[data-incident]:not([data-incident='7']) h2")).toHaveText(
+    "The settings are gone.",
+  );
 });

@@ -106,7 +106,9 @@ test("a student names a release's lost value, and is told that kubectl does not 
   await expect(page.locator('[data-cause-change="Release/prod/shop"]')).toContainText("values.replicaCount");
 });
 
-test("the homework form offers only the levels and topics that have a fault", async ({ page }) => {
+test("the homework form offers only the levels and topics that have a fault, and adds the chosen ones", async ({
+  page,
+}) => {
   await page.goto("/");
   await chooseFromMenu(page, "teach", "Set or check homework…");
   const dialog = page.locator("[data-homework]");
@@ -116,4 +118,41 @@ test("the homework form offers only the levels and topics that have a fault", as
   await expect(level.locator("option")).toHaveText(["any level", "easy", "medium"]);
   await level.selectOption("medium");
   await expect(topic).not.toContainText("Containers");
+  const click = (name: string): Promise<void> => dialog.getByRole("button", { name, exact: true }).click();
+  const ticked = (): Promise<string[]> =>
+    dialog
+      .locator("[data-assign]:checked")
+      .evaluateAll((all) => all.map((box) => box.dataset["assign"] ?? ""));
+  const count = dialog.getByRole("combobox", { name: "How many" });
+  await expect(count.locator("option")).toHaveText(Array.from({ length: 10 }, (_, i) => `${i + 1}`));
+  await count.selectOption("2");
+  await click("Add random incidents");
+  await topic.selectOption("unit-storage");
+  await click("Add random incidents");
+  await dialog.getByLabel("Or the same numbers for everyone").fill("3, 19");
+  await click("Add these numbers");
+  const items = [
+    "incidents:2:medium:security",
+    "incidents:2:medium:unit-storage",
+    "incident:3",
+    "incident:19",
+  ];
+  await expect.poll(ticked).toEqual(items);
+  await expect(dialog).toContainText(
+    /6 incidents, about \d+ min: 2 incidents \(medium, Security\); 2 incidents \(medium, Unit 4\); Incident 3;/,
+  );
+  await click("Tick all");
+  await expect.poll(ticked).toEqual(expect.arrayContaining([...items, "44-etcd", "63-port-forwarding"]));
+  await click("Untick all");
+  await expect.poll(ticked).toEqual([]);
+
+  await drop(page, { "cache.md": readFileSync("src/testing/incidents/cache.md", "utf8") });
+  const catalog = dialog.getByRole("combobox", { name: "Catalog" });
+  await expect(catalog).toHaveValue(/^own-/);
+  await click("Add random incidents");
+  await catalog.selectOption("");
+  await click("Add random incidents");
+  await expect(dialog).toContainText(
+    /6 incidents, about \d+ min: 3 incidents \(A cache\); 3 incidents(?! \()/,
+  );
 });

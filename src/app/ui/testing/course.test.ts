@@ -20,6 +20,7 @@ import { mergeLesson } from "../../lessons/results/merge-work";
 import type { Result } from "../../lessons/results/result-file";
 import { saveAssignedNumbers, saveIncidentRecord } from "../core/incidents/incident-progress";
 import { loadCatalog } from "../core/incidents/catalog-source";
+import { drawIncident } from "../core/incidents/draw-incident";
 import { recordVerdicts } from "../core/labs/lab-progress";
 import { loadLab } from "../core/labs/lab-source";
 import { getLayer } from "../core/navigation/navigation";
@@ -371,6 +372,18 @@ describe("a unit's incidents", () => {
       ["troubleshooting", 1],
     ]);
   });
+});
+
+it("draws a fault that the student has not solved, also if they have given it up", async () => {
+  const loaded = (await loadCatalog(""))!;
+  const filter = { topic: "containers" } as const;
+  const [left, ...solved] = drawableOf(loaded.catalog, filter).map(({ id }) => id);
+  const drawnFaults = () =>
+    new Set(Array.from({ length: 12 }, () => faultOf(loaded.catalog, drawIncident(loaded, filter)!).id));
+  for (const fault of solved) await finishIncident(drawIncident(loaded, { faults: [fault] })!);
+  expect(drawnFaults()).toEqual(new Set([left]));
+  await finishIncident(drawIncident(loaded, filter)!, true);
+  expect(drawnFaults()).toEqual(new Set([left]));
 });
 
 it("opens an article beside the page, and counts it as read, while storage fails", () => {

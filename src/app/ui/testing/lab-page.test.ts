@@ -98,6 +98,7 @@ describe("a lab's page", { shuffle: false }, () => {
     expect(folder()).toMatchObject({ name: "lab-a-pod", files: loaded.lab.starterFiles });
     expect(queryOf(useNavigation.getState())).toMatchObject({ lab: loaded.key, task: "name", files: "" });
     expect(sandboxHandler.needsConsent()).toBe(true);
+    await expect.poll(() => useCluster.getState().clock.pace).toEqual({ mode: "speed", speed: 1 });
   });
 
   it("holds 256 KiB in its folder", () => {

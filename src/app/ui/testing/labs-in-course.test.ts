@@ -42,6 +42,16 @@ describe("Search", () => {
     expect(found.map(({ id }) => id)).toEqual(LABS.map(({ id }) => id));
   });
 
+  it("finds a lab by the text of a task, and not by its hints or solutions", async () => {
+    const index = await loadContentIndex();
+    const findsLab = (query: string): boolean =>
+      search(query, index).some(({ kind, id }) => kind === "lab" && id === "architecture");
+    const [task] = (await loadLab("architecture"))!.lab.tasks;
+    for (const hidden of [task?.hints.join(), task?.solution[0]?.text])
+      expect(hidden).toContain("matchLabels");
+    expect(["lab welcome", "lab matchLabels"].map(findsLab)).toEqual([true, false]);
+  });
+
   it.each(LABS)("finds the lab $id by its number, and each task by its title", async ({ id, number }) => {
     const [index, loaded] = [await loadContentIndex(), await loadLab(id)];
     const labsFor = (query: string) => search(query, index).filter((result) => result.kind === "lab");
