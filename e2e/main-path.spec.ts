@@ -223,7 +223,7 @@ function copyOfFile(): string {
 
 /** Each path, and the one place where a landing takes it. */
 const PATHS = [
-  ["keeps a session", SESSION_STEPS, "the page in WebKit"],
+  ["keeps a session", SESSION_STEPS, "the file in WebKit"],
   ["exports pictures, and plays a lesson and figures", TEACHING_STEPS, "the file in Chromium"],
   ["loads its workers and lazy parts", FILE_STEPS, "the file in Chromium"],
   ["opens the speaker's window", POPUP_STEPS, "the file in Chromium"],

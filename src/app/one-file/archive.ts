@@ -21,9 +21,9 @@ export const nameOf = (address: string): string => address.slice(address.lastInd
 /** Rejects for a missing entry, and for one whose checksum is wrong. */
 export async function unpack(base64 = ""): Promise<ArrayBuffer> {
   try {
-    // Invalid base64 gives no bytes, which are no gzip either.
-    const packed = new Blob([decodeLeniently(base64) ?? ""]).stream();
-    return await new Response(packed.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
+    // Invalid base64 gives no bytes, which are no gzip either. WebKit's workers could not read a Blob's stream.
+    const packed = new Response(decodeLeniently(base64) ?? "").body;
+    return await new Response(packed?.pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
   } catch (cause) {
     throw new DamagedFileError("this copy of kubarium.html is damaged", { cause });
   }
