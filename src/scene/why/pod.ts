@@ -17,6 +17,7 @@ import { newestEvent } from "../inspection/events";
 import { isNodeReady } from "../gap/wait";
 import { policyNarrationOf } from "../narration/lazy-policy-narration";
 import {
+  allContainerStatuses,
   containerProblems,
   ofContainer,
   partialCompletion,
@@ -155,12 +156,12 @@ function recordedProblems(context: PodContext): readonly Reason[] {
   ];
   if (found.length > 0) return found;
   const { source } = context;
-  const kills = containersBetweenCrashes(source.cluster, pod, source.time).flatMap((container) =>
-    fatalProbeReasons(source, pod, container),
+  const exits = containersBetweenCrashes(source.cluster, pod, source.time).flatMap((container) =>
+    previousExit(context, container),
   );
   const unreadiness = isPodReady(pod) ? [] : unready(context);
   // A startup probe both kills a container and keeps it unready.
-  return [...kills, ...unreadiness.filter((one) => !deepEqual(one, kills[0]))];
+  return [...exits, ...unreadiness.filter((one) => !deepEqual(one, exits[0]))];
 }
 
 /** Set for the pod of a StatefulSet whose deletion or update waits for another. */
@@ -228,8 +229,20 @@ function containerReasons(context: PodContext, problem: ContainerProblem): Reaso
     : [because("image-fails", { image, message, seconds, ...named })];
 }
 
-function crash(context: PodContext, problem: ContainerProblem): Reason[] {
-  const { container, isInit, restarts, exitCode = 0, reason } = problem;
+/** Explains the previous run of a container that is running again. */
+function previousExit(context: PodContext, container: string): Reason[] {
+  const { source, pod } = context;
+  const kills = fatalProbeReasons(source, pod, container);
+  const status = allContainerStatuses(pod).find(({ name }) => name === container);
+  if (kills.length > 0 || !status) return kills;
+  const { exitCode, reason = "" } = status.lastState?.terminated ?? {};
+  const isInit = pod.status.initContainerStatuses?.includes(status) === true;
+  return crash(context, { container, isInit, restarts: status.restartCount - 1, exitCode, reason });
+}
+
+type Exit = Pick<ContainerProblem, "container" | "isInit" | "restarts" | "exitCode" | "reason">;
+
+function crash(context: PodContext, { container, isInit, restarts, exitCode = 0, reason }: Exit): Reason[] {
   const { source, pod } = context;
   const named = ofContainer(pod, container);
   const crashes = because("crashes", {

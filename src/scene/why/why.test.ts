@@ -157,6 +157,17 @@ describe("why", () => {
     expect(reason.values.seconds).toBeGreaterThan(0);
   });
 
+  it("reports the last crash while the container runs again", () => {
+    const world = new ClusterHarness({ masters: 1 });
+    change(world, { command: ["sh", "-c", "sleep 15; exit 3"] }, 10);
+    const isInThirdRun = ({ status }: Pod) =>
+      status.containerStatuses?.some(({ restartCount, state }) => restartCount === 2 && state?.running);
+    for (let left = 120; left > 0 && !webPods(world).some(isInThirdRun); left--) world.run(SECOND);
+    const uid = webPods(world).find(isInThirdRun)?.metadata.uid ?? "";
+    const expected = { key: "crashes", values: { code: 3, times: 2, seconds: 0 } };
+    expect(first(world, { kind: "pod", uid })).toMatchObject(expected);
+  });
+
   it.each([
     [
       "echo one; cat /nope; exit 3",
