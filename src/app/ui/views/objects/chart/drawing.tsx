@@ -19,6 +19,15 @@ const Spoken = ({ children }: { readonly children: string }): ReactNode => (
 const indented = (characters: number): CSSProperties =>
   styleVars({ "--indent": `${characters * MONO_WIDTH}em` });
 
+/** A flag or a path has no space at which it could wrap. */
+const breakableAfter = (boundary: RegExp, text: string): ReactNode =>
+  text.split(boundary).map((part, at) => (
+    <Fragment key={at}>
+      {withWholeNames(part)}
+      <wbr />
+    </Fragment>
+  ));
+
 function Value({ path, text, depth = 0, state, target, readIn }: ValueLine): ReactNode {
   const words = chartMessages();
   const note = state === "unused" ? words.unused : readIn && words.readIn(baseName(readIn));
@@ -31,15 +40,7 @@ function Value({ path, text, depth = 0, state, target, readIn }: ValueLine): Rea
       data-failed={state === "failed" || undefined}
     >
       <code>
-        <span data-span={state === "marked" ? state : undefined}>
-          {/* A flag has no space at which it could wrap. */}
-          {text.split(/(?<==)/).map((part, at) => (
-            <Fragment key={at}>
-              {withWholeNames(part)}
-              <wbr />
-            </Fragment>
-          ))}
-        </span>
+        <span data-span={state === "marked" ? state : undefined}>{breakableAfter(/(?<==)/, text)}</span>
       </code>
       {(state === "overridden" || state === "failed") && <Spoken>{words.spoken[state]}</Spoken>}
       {target !== undefined && <Spoken>{words.spoken.readAt(target)}</Spoken>}
@@ -121,7 +122,7 @@ function Result({ excerpt }: Pick<ColumnProps, "excerpt">): ReactNode {
     <Card surface="zone" data-side="result" isFailing={error && !hasLines}>
       <h3>{error && !hasLines ? words.error : words.result}</h3>
       {hasLines && <Cells excerpt={excerpt} side="result" />}
-      {error && <output data-chart-error>{withWholeNames(error.message)}</output>}
+      {error && <output data-chart-error>{breakableAfter(/(?<=\/)/, error.message)}</output>}
       {!error && !hasLines && <small>{isTruncated ? "…" : words.empty}</small>}
     </Card>
   );
