@@ -1,5 +1,5 @@
 /** Presents slides on a projector and a following device, and judges each step on four screens. */
-import type { Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { findCoveredText } from "../fixtures/covered-text";
 import { judgeProjector, readFacts } from "./projector-problems";
 import { judgeStep, type Problem, type Verdict } from "./step-problems";
@@ -75,14 +75,26 @@ async function judge(
   return verdict;
 }
 
+/** A device receives a slide with a Secret only once the teacher agrees. */
+async function waitForDevice(projector: Page, device: Page, position: string): Promise<void> {
+  const share = projector.getByRole("button", { name: /^(?:Share with the class|Mit der Klasse teilen)$/ });
+  const step = device.locator(`[data-slide-position="${position}"]`);
+  const hasArrived = async (): Promise<boolean> => {
+    if ((await step.count()) > 0) return true;
+    if (await share.isVisible()) await share.press("Enter");
+    return false;
+  };
+  await expect.poll(hasArrived, { message: `the device shows ${position}` }).toBe(true);
+}
+
 async function checkStep(screens: Screens, slide: number, step: number): Promise<Finding[]> {
   const { projector, device, onJudged } = screens;
   const position = `${slide}.${step}`;
   const nameOn = (screen: string): string => `${String(slide).padStart(2, "0")}-${step}-${screen}`;
   await projector.evaluate(settle, position);
+  if (device) await waitForDevice(projector, device, position);
   const subjects = await projector.evaluate(readSubjects);
   await projector.locator("body:not([data-shows-controls])").waitFor({ state: "attached" });
-  await device?.locator(`[data-slide-position="${position}"]`).waitFor({ state: "attached" });
   const projected = await judge(projector, position, true, subjects);
   await onJudged?.(projector, nameOn("projector"));
   const findings = projected.problems.map((problem) => ({ ...problem, slide, step, screen: "projector" }));

@@ -39,12 +39,14 @@ export function judgeStep({ isProjector, subjects }: Expectation): Verdict {
   const TOLERANCE = 2;
   const problems = new Map<string, Problem>();
   const report = (rule: Rule, text: string): void => void problems.set(text, { rule, text });
+  // `sr-only` may also apply to only one form of a picture.
+  const isOnlySpoken = (one: Element | null): boolean =>
+    one !== null && (getComputedStyle(one).clipPath === "inset(50%)" || isOnlySpoken(one.parentElement));
   const all = (selector: string, root: ParentNode = document): Element[] =>
     [...root.querySelectorAll(selector)].filter(
       (one) =>
         one.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
-        // `sr-only` may also apply to only one form of a picture.
-        getComputedStyle(one).clipPath !== "inset(50%)" &&
+        !isOnlySpoken(one) &&
         !one.closest(".sr-only, .react-flow__attribution, .view-bar, .slide-workload"),
     );
   const nameOf = (one: Element): string => `"${(one.ariaLabel ?? one.textContent).trim().slice(0, 30)}"`;
