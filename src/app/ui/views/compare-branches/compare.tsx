@@ -129,20 +129,22 @@ export function Compare({ branch }: { readonly branch: number }): ReactNode {
   }, [isObsolete]);
   if (isObsolete) return null;
   return (
-    <div className="compare" style={{ zoom: sideScale(width) }} data-compare>
-      <Button
-        icon
-        className="close"
-        label={menuMessages().compare.close}
-        onClick={() => closeLayer("compare")}
-      >
-        <Cross />
-      </Button>
-      <Half branch={current} />
-      <ClusterStoreContext value={other}>
-        <Half branch={branch} other />
-      </ClusterStoreContext>
-      <Differences other={other} />
+    <div className="@container h-full">
+      <div className="compare" style={{ zoom: sideScale(width) }} data-compare>
+        <Button
+          icon
+          className="close"
+          label={menuMessages().compare.close}
+          onClick={() => closeLayer("compare")}
+        >
+          <Cross />
+        </Button>
+        <Half branch={current} />
+        <ClusterStoreContext value={other}>
+          <Half branch={branch} other />
+        </ClusterStoreContext>
+        <Differences other={other} />
+      </div>
     </div>
   );
 }
