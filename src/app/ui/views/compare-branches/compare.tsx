@@ -20,6 +20,7 @@ import { closeLayer, setDock } from "../../core/navigation/navigation";
 import "./compare.css";
 import { differences } from "./differences";
 import { entityHandlers } from "../selection/entity";
+import { withWholeNames } from "../shared/kit/text";
 import { ScrollingMap } from "../machines/phone-stage";
 import { useProblems } from "../../core/scene/problems";
 
@@ -87,7 +88,7 @@ function Half({ branch, other }: { readonly branch: number; readonly other?: boo
       <div className="cluster" translate="no" inert={other}>
         <ScrollingMap />
       </div>
-      <p className="sentence">{caption && formatCaption(caption).sentence}</p>
+      <p className="sentence">{caption && withWholeNames(formatCaption(caption).sentence)}</p>
     </section>
   );
 }
