@@ -39,6 +39,8 @@ const choose =
 async function openEditor(page: Page): Promise<void> {
   await page.locator("[data-dock=kubectl]").click();
   await expect(page.locator(".xterm-rows")).toContainText("$");
+  // A terminal that opens again has its prompt before it has the focus.
+  await expect(page.locator(".xterm textarea")).toBeFocused();
   await page.keyboard.insertText("vi a.txt");
   await page.keyboard.press("Enter");
 }

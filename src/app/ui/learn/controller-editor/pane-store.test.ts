@@ -1,4 +1,4 @@
-/** What Test under faults sends to the workers, and what it makes of their responses. The workers are replaced. */
+/** The requests of Test under faults to the workers, and its handling of their responses. The workers are replaced. */
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { beforeEach, expect, it, vi } from "vitest";

@@ -1,4 +1,4 @@
-/** What the course page, My progress, a unit's summary and the page of a homework say about a learner's work. */
+/** A learner's work as the course page, My progress, a unit's summary and a homework's page report it. */
 import { Dialog } from "radix-ui";
 import { createElement, type ReactElement, type ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
