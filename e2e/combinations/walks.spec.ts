@@ -12,6 +12,7 @@ import {
   expectPlayMovesClock,
   expectTwoEchoes,
   openTerminal,
+  pressShortcut,
   watchForFaults,
 } from "./controls";
 import { STATES, TRY, type State } from "./states";
@@ -31,7 +32,10 @@ function randomOf(seed: number): () => number {
   return () => ((state = Math.imul(state, 1664525) + 1013904223) >>> 0) / 2 ** 32;
 }
 
-/** Runs in the page. Chooses a control whose center can be clicked. Links would leave the page. */
+/**
+ * Runs in the page. Chooses a control whose center can be clicked. Links would leave the page, and cancelling the way
+ * back from an incident would keep its cluster, which is never saved.
+ */
 function chooseControl([selector, share]: readonly [string, number]):
   | { x: number; y: number; name: string }
   | undefined {
@@ -41,7 +45,7 @@ function chooseControl([selector, share]: readonly [string, number]):
     const hit = document.elementFromPoint(x, y);
     const name =
       control.getAttribute("data-entity") ?? control.getAttribute("aria-label") ?? control.textContent;
-    return control.contains(hit) && !hit?.closest("a[href]")
+    return control.contains(hit) && !hit?.closest("a[href], [data-starting]")
       ? [{ x, y, name: name.slice(0, 50), control }]
       : [];
   });
@@ -115,6 +119,8 @@ async function expectUsable(page: Page): Promise<void> {
   await expectTwoEchoes(page);
   if (await isShown(page, "[data-stage-hidden]")) return;
   await closeTerminal(page);
+  // The clock waits for as long as a chosen round stays open.
+  if (await isShown(page, ".opened")) await pressShortcut(page, "m");
   await expectPlayMovesClock(page);
   // A reload gives a lab a fresh cluster, and a test's run or a debrief's is never saved.
   const isDiscarded = await isShown(page, "[data-lab], [data-watched-run], [data-test-run], [data-debrief]");
