@@ -109,3 +109,12 @@ it("declares the order of the layers in each style sheet that uses one", () => {
   const sheets = FILES.filter((file) => /^src\/app\/ui\/.*\.css$/.test(file));
   expect(sheets.filter((file) => (firstLayerOf(file) ?? order) !== order)).toEqual([]);
 });
+
+it("defines the keyframes of each animation", () => {
+  const texts = FILES.filter((file) => file.startsWith("src/app/") && !file.endsWith(".test.ts")).map(textOf);
+  const namesAfter = (pattern: RegExp): string[] => texts.flatMap((text) => text.match(pattern) ?? []);
+  const defined = namesAfter(/(?<=@keyframes )[a-z-]+/g);
+  const used = namesAfter(/(?<=^ +animation: |animate-\[)[a-z-]+/gm);
+  expect(used).toContain("reading");
+  expect(used.filter((name) => !defined.includes(name))).toEqual([]);
+});

@@ -45,7 +45,7 @@ export function Starting(): ReactNode {
       </p>
       {canCancel && (
         <Button
-          className="absolute right-5 bottom-3.5 animate-[late_0s_4s_both]"
+          className="absolute right-5 bottom-3.5 animate-[delayed-reveal_0s_4s_both]"
           onClick={() => attempt(text.starting, recoverSession(false))}
         >
           {text.keep.stay}

@@ -27,7 +27,7 @@ const EditorPanel = lazy(() => import("./editor-panel").then((m) => ({ default: 
 const DelayedNote = styled(
   FloatingCard,
   "flex flex-none items-center gap-2.5 py-1 text-sm text-mut",
-  "absolute right-6.5 bottom-2.5 animate-[late_0s_0.6s_both] pr-1.5 pl-3",
+  "absolute right-6.5 bottom-2.5 animate-[delayed-reveal_0s_0.6s_both] pr-1.5 pl-3",
 );
 
 function useRunning(): boolean {
