@@ -52,6 +52,7 @@ const NOUNS = [
   "cloud API",
   "cluster",
   "command",
+  "container",
   "control plane",
   "disks?",
   "disruption budget",
