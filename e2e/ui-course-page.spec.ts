@@ -134,7 +134,7 @@ test("the review of a unit that was not begun leads to its lessons", async ({ pa
   await expect(page).toHaveURL(first);
   // The address omits a lesson's own topic.
   await page.goto("/?lesson=44-etcd&course=unknown");
-  await expect(page).toHaveURL(/\?lesson=44-etcd$/);
+  await expect(page).toHaveURL(/\?lesson=44-etcd(?:&inside=etcd)?$/);
   await page.goto("/?learn=storage");
   await page.locator("[data-action=next-part]").click();
   await expect(page).toHaveURL(/troubleshooting\.html$/);

@@ -22,6 +22,9 @@ const PICTURES: readonly (readonly [html: string, ...rules: string[]])[] = [
   [words("stop kube-proxy"), "name"],
   [words("data-db-1"), "name"],
   [words("read-only <nobr>worker-2</nobr>")],
+  ["<p data-toast>Failed</p>", "error"],
+  ["<ul data-slide-problem><li>Timed out</li></ul>", "error"],
+  ['<script>document.querySelector("[data-slide-caption]").replaceChildren()</script>', "error"],
   [button(1), "control"],
   [button(0)],
   [card("data-host=worker-1", 200), "pods"],
@@ -31,9 +34,11 @@ const PICTURES: readonly (readonly [html: string, ...rules: string[]])[] = [
   [card("data-host=worker-1", 200, '<i data-entity="pod:b">b</i>')],
 ];
 
-test("finds a broken name, a visible control, and a hidden running pod", async ({ page }) => {
+test("finds a broken name, an error, a visible control, and a hidden running pod", async ({ page }) => {
   for (const [html, ...rules] of PICTURES) {
-    await page.setContent(`<div data-slide><div class="stage">${html}</div></div>`);
+    await page.setContent(
+      `<div data-slide><p data-slide-caption>A</p><div class="stage">${html}</div></div>`,
+    );
     const problems = await page.evaluate(judgeProjector, FACTS);
     expect
       .soft(
