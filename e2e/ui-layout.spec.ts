@@ -8,7 +8,7 @@ import { expect } from "@playwright/test";
 import type { Page } from "@playwright/test";
 import { pressShortcut } from "./combinations/controls";
 import { layoutProblems } from "./fixtures/layout-problems";
-import { idle, loadPage, open, runFor } from "./fixtures/page";
+import { idle, loadPage, open, runFor, settled } from "./fixtures/page";
 import { soakUnless } from "./fixtures/soak";
 import { test } from "./fixtures/tab";
 
@@ -50,11 +50,9 @@ async function compare(page: Page): Promise<void> {
   await page.getByRole("button", { name: /^Branches/ }).click();
   await page.getByRole("button", { name: /^Compare|vergleichen$/, disabled: false }).click();
 }
-/** Beside a lesson, the focus then moves to its panel, which would take a shortcut that is pressed meanwhile. */
 async function closeCompare(page: Page): Promise<void> {
   await press("m")(page);
   await expect(page.locator("[data-compare]")).toHaveCount(0);
-  await idle(page, 500);
 }
 async function editWorker(page: Page): Promise<void> {
   await press("4", "i")(page);
@@ -170,13 +168,19 @@ async function checkView(
   const panels = Object.entries(PANELS).filter(
     ([name, { notIn }]) => names.includes(name) && !notIn?.includes(viewName),
   );
+  // After a part closes, the focus moves to the column, which would take a shortcut that is pressed meanwhile.
+  const waitForFocus = async (): Promise<void> => {
+    if (column !== undefined) await settled(page).then(() => idle(page, 300));
+  };
   await show(page, view, prefix + viewName);
   for (const [panelName, panel] of panels.filter((_, index) => isSelected(index))) {
     await show(page, panel, `${prefix}${viewName} with ${panelName}`);
     await expect(page.locator(view.shows).first(), `${viewName} stays open`).toBeAttached();
     await hide(page, panel);
+    await waitForFocus();
   }
   await (view.close ?? press("m"))(page);
+  await waitForFocus();
 }
 
 /**
