@@ -12,6 +12,7 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import process from "node:process";
+import { stripVTControlCharacters } from "node:util";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { SHARDS } from "./shards.mjs";
 import { CHECKS, PREREQUISITES, testsIn } from "./steps.mjs";
@@ -29,8 +30,11 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-const run = (...words: string[]) =>
-  spawnSync(process.execPath, [".ci/test.mjs", ...words], { cwd: folder, encoding: "utf8" });
+/** Vitest colors its output even in a pipe, unless the environment says otherwise. */
+function run(...words: string[]) {
+  const result = spawnSync(process.execPath, [".ci/test.mjs", ...words], { cwd: folder, encoding: "utf8" });
+  return { ...result, stdout: stripVTControlCharacters(result.stdout) };
+}
 
 it("lists the steps without installed dependencies", () => {
   const { status, stdout, stderr } = run("help");
