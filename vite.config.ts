@@ -10,6 +10,7 @@ import { offline } from "./.config/offline.mjs";
 import { oneFile } from "./.config/one-file.mjs";
 import { openingScene } from "./.config/opening-scene.mjs";
 import { prebuiltSimulation } from "./.ci/ready.mjs";
+import { trimReactFlow } from "./.config/react-flow.mjs";
 import { kubernetesSchemas } from "./.config/schemas.mjs";
 import { sites } from "./.config/sites.mjs";
 import { rawText } from "./.config/text.mjs";
@@ -68,6 +69,7 @@ export default defineConfig({
   base: "./",
   plugins: [
     react(),
+    trimReactFlow(),
     tailwindcss(),
     pageHtml(),
     openingScene(),
@@ -98,7 +100,7 @@ export default defineConfig({
     target: "es2022",
     // `.ci/size.mjs` has the budgets.
     chunkSizeWarningLimit: Infinity,
-    modulePreload: { resolveDependencies },
+    modulePreload: { polyfill: false, resolveDependencies },
     rolldownOptions: {
       // Users see this output. Timings vary with the load, and React DOM is imported dynamically to delay its evaluation.
       checks: { bundlerTimings: false, ineffectiveDynamicImport: false },

@@ -1,5 +1,5 @@
 /** The graph: machines and Services are its nodes, wires its edges. The users' requests travel over it on a canvas. */
-import { ReactFlow, ReactFlowProvider, ViewportPortal, useStore } from "@xyflow/react";
+import { ReactFlow, ReactFlowProvider, ViewportPortal, useViewportStore } from "@xyflow/react";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "react";
 import type { ReactNode, RefObject } from "react";
 import { text } from "../../../i18n/text";
@@ -73,7 +73,7 @@ function Graph({ around }: { readonly around: RefObject<HTMLElement | null> }): 
   const epoch = useCluster((state) => state.epoch);
   const colours = useUi(({ theme, present }) => `${theme} ${present}`);
   const cutting = useIsOpen("cutting");
-  const band = useStore((state) => bandOf(state.transform[2]));
+  const band = useViewportStore((state) => bandOf(state.transform[2]));
   useEffect(() => {
     around.current?.setAttribute("data-band", band);
   }, [band, around]);

@@ -1,5 +1,5 @@
 /** Keeps the whole cluster in view until the user pans or zooms, or a link sets the camera. */
-import { useReactFlow, useStore } from "@xyflow/react";
+import { useReactFlow, useViewportStore } from "@xyflow/react";
 import type { OnMove } from "@xyflow/react";
 import { useEffect, useRef } from "react";
 import { takeCamera, useUi, type Camera } from "../../../core/settings/ui-store";
@@ -8,8 +8,8 @@ import type { StageLayout } from "../layout/layout";
 
 export function useCamera(layout: StageLayout): Readonly<Record<"onMove" | "onMoveEnd", OnMove>> {
   const { setViewport } = useReactFlow();
-  const w = useStore((state) => state.width);
-  const h = useStore((state) => state.height);
+  const w = useViewportStore((state) => state.width);
+  const h = useViewportStore((state) => state.height);
   const owns = useUi((state) => state.ownsCamera);
   const camera = useUi((state) => state.camera);
   /** The viewport is already at this position, so it is not applied again. */

@@ -1,5 +1,5 @@
 /** Computes the drawing scale from the size of the grid area that shows the cluster. */
-import { useStore } from "@xyflow/react";
+import { useViewportStore } from "@xyflow/react";
 import { useWindowSize } from "../../../core/hooks/use-media";
 import { useIsOnSlide } from "../../shared/on-slide";
 import { useUi } from "../../../core/settings/ui-store";
@@ -35,9 +35,9 @@ function desktopZoom(w: number, h: number, windowWidth: number): number {
 
 export function useStageArea(): StageArea {
   const [width = 0, height = 0] = useWindowSize();
-  const w = useStore((state) => state.width || width);
-  const h = useStore((state) => state.height || height);
-  const isMeasured = useStore((state) => state.width > 0);
+  const w = useViewportStore((state) => state.width || width);
+  const h = useViewportStore((state) => state.height || height);
+  const isMeasured = useViewportStore((state) => state.width > 0);
   const present = useUi((state) => state.present);
   const hasStatus = !useIsOnSlide() && w >= MIN_STATUS_WIDTH;
   const zoom = present ? Math.max(1, Math.min(height / 720, w / MAP_WIDTH)) : desktopZoom(w, h, width);

@@ -3,6 +3,7 @@ import { Handle, Position } from "@xyflow/react";
 import type { Node, NodeProps } from "@xyflow/react";
 import { memo } from "react";
 import type { ComponentType, ReactNode } from "react";
+import { preloadable } from "../../../core/components/preloadable";
 import { Staggered } from "../../../core/components/staggered";
 import type { Rect } from "../../shared/kit/geometry";
 import { textScaleOf } from "../layout/card-plans";
@@ -10,12 +11,14 @@ import { RACK_SIZE } from "../layout/layout";
 import { MachineCard } from "./machine-card";
 import { MoreServices } from "./more-services";
 import { LoadBalancerCard, OutsideCard } from "./outside-card";
-import { RackCard } from "./rack-card";
 import type { StageGeometry } from "../wires/routes";
 import { ServiceCard } from "./service-card";
 import { WaitingRow } from "../pods/waiting-row";
 import { ProviderCard } from "./provider-card";
 import { PROVIDER_CARD } from "../layout/control-plane-plans";
+
+/** Only a large cluster has racks. */
+const RackCard = preloadable(async () => (await import("./rack-card")).RackCard, null);
 
 type CardNode<Props> = ComponentType<NodeProps<Node<{ props: Props }>>>;
 

@@ -1,5 +1,5 @@
 /** The canvas for the users' traffic. Remount it with a new key when the theme or scene changes. */
-import { useStoreApi } from "@xyflow/react";
+import { useReactFlowStoreApi } from "@xyflow/react";
 import { useEffect, useLayoutEffect, useRef } from "react";
 import type { ReactNode, RefObject } from "react";
 import { useReducedMotion } from "../../../core/hooks/use-media";
@@ -17,7 +17,7 @@ interface MessageCanvasProps {
 
 export function MessageCanvas({ layout, stage }: MessageCanvasProps): ReactNode {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().viewportStore;
   const still = useReducedMotion();
   const first = useRef(layout);
   const painting = useRef<TrafficPainter>(undefined);

@@ -1,5 +1,5 @@
 /** Draws the current beat or explanation: its tokens while they travel, and otherwise its path. */
-import { useStore } from "@xyflow/react";
+import { useNodesStore } from "@xyflow/react";
 import { useMemo } from "react";
 import type { ReactNode, RefObject } from "react";
 import { optionalPart } from "../../../core/components/preloadable";
@@ -54,7 +54,7 @@ export function BeatPath({
   useApplyHighlight(
     stage,
     lit,
-    useStore((state) => state.nodes),
+    useNodesStore((state) => state.nodes),
   );
   useDrawsFlights();
   const { position, still, reason, write } = useFlightOnMap(lit);

@@ -1,5 +1,5 @@
 /** Overlay for cut mode: a stroke across wires cuts their links. */
-import { useStoreApi } from "@xyflow/react";
+import { useReactFlowStoreApi } from "@xyflow/react";
 import { useState } from "react";
 import type { PointerEvent, ReactNode } from "react";
 import { text } from "../../../../i18n/text";
@@ -20,7 +20,7 @@ interface Stroke {
 const HIT_RADIUS = 12;
 
 export function CutLayer({ layout }: { readonly layout: StageLayout }): ReactNode {
-  const flow = useStoreApi();
+  const flow = useReactFlowStoreApi().viewportStore;
   const wires = useControlWires(layout);
   const [stroke, setStroke] = useState<Stroke | null>(null);
 

@@ -1,5 +1,5 @@
 /** The wires as edges of React Flow. */
-import { useStore, type Edge, type EdgeProps } from "@xyflow/react";
+import { useNodesStore, type Edge, type EdgeProps } from "@xyflow/react";
 import { clsx } from "clsx";
 import { memo, useMemo } from "react";
 import type { ReactNode } from "react";
@@ -76,7 +76,7 @@ function edgeOf(wire: Wire): WireEdge {
 }
 
 export function useEdges(layout: StageLayout, picture: StageGeometry): WireEdge[] {
-  const hasNodes = useStore((state) => state.nodes.length > 0);
+  const hasNodes = useNodesStore((state) => state.nodes.length > 0);
   const isMounted = useStaggered(hasNodes, { last: true });
   const wires = useControlWires(layout);
   const control = useMemo(() => wires.map(edgeOf), [wires]);
