@@ -35,6 +35,8 @@ export class Network {
   readonly hosts = new Map<string, Host>();
   /** All connecting and open connections. */
   readonly connections = new Set<Connection>();
+  /** When a link of each host was last cut. For views only: no process reads it. */
+  readonly cutAt = new WeakMap<Host, Micros>();
   readonly #links: Links;
   readonly #byIp = new Map<string, Host>();
   readonly #routes = new Map<string, Route>();
@@ -113,6 +115,8 @@ export class Network {
 
   /** Changes a link in one direction. Connections over it stall or resume. */
   setFault(from: Host, to: Host, change: Partial<LinkFault>): void {
+    if (change.cut && !this.fault(from, to)?.cut)
+      this.cutAt.set(from, this.kernel.now).set(to, this.kernel.now);
     const next = this.#links.change(from, to, change);
     this.kernel.fact("link", `${from.name}>${to.name}`, next);
     for (const c of this.connections) if (c.touches(from) && c.touches(to)) c.pathChanged();

@@ -9,7 +9,7 @@ import type { RecordedTable } from "../../cluster/recorded";
 import type { Host } from "../../machine/kernel/host";
 import type { KernelObserver } from "../../machine/kernel/kernel";
 import type { Process } from "../../machine/kernel/process";
-import { SECOND } from "../../machine/kernel/time";
+import { SECOND, type Micros } from "../../machine/kernel/time";
 import { shimsOf } from "../../kubernetes/node/runtime/shims";
 import { actualPods } from "../actual";
 import { isMachinePart, isProxy } from "../views/machine-part";
@@ -18,6 +18,7 @@ import { daemonSetView, jobView } from "../views/workload-view";
 import { workloadProgress, type Workload } from "../../cluster/diagnosis/progress";
 import { workloadOf } from "../../cluster/diagnosis/workload";
 import { userFailuresOf } from "../narration/user-failures";
+import { renewedAt } from "../true-time";
 import { append, ReplicaCounter, type Row } from "./counter";
 import type { GapLog, RequestRun } from "./types";
 import { isNodeReady, waitOf } from "./wait";
@@ -37,7 +38,7 @@ class Recorder implements KernelObserver {
   readonly #countedBy = new Map<string, ReplicaCounter>();
   /** By machine, the runs of requests that could not reach it. */
   readonly #unreached = new Map<string, RequestRun[]>();
-  /** By machine, the time at which its Node was deleted, or its kubelet stopped. */
+  /** By machine, the time at which its Node was deleted, or its kubelet stopped or froze. */
   readonly #lostNodes = new Map<string, number>();
   readonly #dirtyMembers = new Set<Host>();
   readonly #dirtyPods = new Set<string>();
@@ -80,8 +81,8 @@ class Recorder implements KernelObserver {
     kernel.observer = this;
   }
 
-  changed({ name, host, group, alive }: Process): void {
-    if (name === "kubelet") this.#setLost(host.name, !alive);
+  changed({ name, host, group, alive, frozen }: Process): void {
+    if (name === "kubelet") this.#setLost(host.name, !alive || frozen);
     if (name === "etcd") {
       this.#dirtyMembers.add(host);
       this.#isDirty = true;
@@ -157,6 +158,7 @@ class Recorder implements KernelObserver {
     counter.lostAt = Math.min(
       counter.lostAt,
       this.#lostNodes.get(nodeName) ?? Infinity,
+      cutOffAt(this.#cluster, nodeName),
       run && kernel.now < run.to + MAX_REQUEST_GAP ? run.from : Infinity,
     );
   }
@@ -219,6 +221,14 @@ function trim(keys: Set<string>, limit: number, ...maps: readonly Map<string, un
     if (keys.size <= limit) return;
     for (const one of [keys, ...maps]) one.delete(key);
   }
+}
+
+/** When a cut ended the node's heartbeats, or Infinity. A cut that a heartbeat followed did not. */
+function cutOffAt({ recorded, kernel: { network } }: Cluster, node: string): Micros {
+  const host = network.hosts.get(node);
+  const lease = recorded.leases.get(`kube-node-lease/${node}`);
+  const at = host && network.cutAt.get(host);
+  return host && lease && at !== undefined && at >= renewedAt(lease, host) ? at : Infinity;
 }
 
 const isServing = (pod: Pod): boolean => isPodReady(pod) && !isDeleting(pod);

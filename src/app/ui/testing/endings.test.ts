@@ -62,6 +62,7 @@ const cut = (a: string, b = "*"): Command => ({ type: "cut", a, b, direction: "b
 const heal = (a: string, b = "*"): Command => ({ type: "heal", a, b });
 const textOf = (beats: readonly CaptionView[]): string =>
   beats.map((beat) => captionToString(beat)).join("\n");
+const FREEZE = { type: "fault", fault: "machine-frozen", target: "worker-1" } as const;
 const DRAIN = "kubectl drain worker-2 --ignore-daemonsets --delete-emptydir-data";
 
 function conclusionOf(beats: readonly CaptionView[]): Recovery {
@@ -132,9 +133,8 @@ it("names the component, the link or the frozen machine that has recovered", () 
   story.do(5, cut("worker-1", "worker-2"));
   const { link } = conclusionOf(story.do(20, heal("worker-1", "worker-2")));
   expect([link?.from, link?.to]).toEqual(expect.arrayContaining(["worker-1", "worker-2"]));
-  const freeze = { type: "fault", fault: "machine-frozen", target: "worker-1" } as const;
-  story.do(70, { ...freeze, on: true });
-  expect(conclusionOf(story.do(60, { ...freeze, on: false }))).toEqual({
+  story.do(70, { ...FREEZE, on: true });
+  expect(conclusionOf(story.do(60, { ...FREEZE, on: false }))).toEqual({
     ...unharmed,
     machines: ["worker-1"],
   });
@@ -196,6 +196,9 @@ it.each([
   ["a deleted Node", 0, (story: Story) => story.type(90, "kubectl delete node worker-1")],
   ["a stopped kubelet", 0, (story: Story) => story.type(360, "ssh worker-1 systemctl stop kubelet")],
   ["a cut", 2, (story: Story) => story.do(360, cut("worker-1"))],
+  ["a cut that no request meets", 0, (story: Story) => story.do(360, cut("worker-1"))],
+  ["a frozen kubelet", 0, (story: Story) => story.type(360, "ssh worker-1 pkill -STOP kubelet")],
+  ["a frozen machine", 0, (story: Story) => story.do(360, { ...FREEZE, on: true })],
 ])("counts the recovery from %s from the action, and not from its detection", (_, traffic, act) => {
   const story = new Story({ traffic });
   const start = story.world.now;
@@ -204,4 +207,11 @@ it.each([
   expect(lasted).toBeGreaterThan(40);
   // The first request to the pod follows the action by a moment.
   expect(closing?.values.gaps?.map(({ took }) => took / SECOND)).toEqual([expect.closeTo(lasted, -1)]);
+});
+
+it("does not count a recovery from an earlier cut that did no harm", () => {
+  const story = new Story({ traffic: 0 });
+  story.do(120, cut("worker-1", "worker-2"));
+  const closing = story.do(360, off("worker-1")).findLast((beat) => beat.key === "deployments-done");
+  expect(closing?.values.gaps?.map(({ took }) => took < 360 * SECOND)).toEqual([true]);
 });
