@@ -55,6 +55,14 @@ describe("links", () => {
     expect(links.delay([a, b], true)).toBeGreaterThan(200);
   });
 
+  it("give a time that the clock can hold, however often a message is lost", () => {
+    const { a, b } = createTestNetwork();
+    const links = new Links(new Rng(1, "l"));
+    links.change(a, b, { lossPpm: 1_000_000 });
+    const times = Array.from({ length: 2000 }, () => links.delay([a, b], true));
+    expect(times.filter((time) => !Number.isSafeInteger(time))).toEqual([]);
+  });
+
   it("drop the faults of a removed host", () => {
     const { a, b, c } = createTestNetwork();
     const links = new Links(new Rng(1, "l"));

@@ -1,9 +1,11 @@
 import type { Host } from "./host";
 import type { Rng } from "./rng";
-import { MS, type Micros } from "./time";
+import { MS, SECOND, type Micros } from "./time";
 
 /** Initial TCP retransmission timeout. It doubles with each retry. */
 export const RETRANSMIT: Micros = 200 * MS;
+/** Without a limit, the doubling would overflow the clock under heavy loss. */
+const MAX_RETRANSMIT: Micros = 86_400 * SECOND;
 /** The latency between two processes on the same host. */
 const LOOPBACK_DELAY: Micros = 15;
 /** Caps the loss rate so that retransmissions eventually succeed. */
@@ -93,7 +95,7 @@ export class Links {
     if (!reliable) return this.#rng.chance(lossPpm) ? -1 : 0;
     let total = 0;
     for (let wait = RETRANSMIT; this.#rng.chance(Math.min(lossPpm, MAX_RELIABLE_LOSS_PPM)); wait *= 2)
-      total += wait;
+      total += Math.min(wait, MAX_RETRANSMIT);
     return total;
   }
 }
